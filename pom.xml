@@ -26,6 +26,11 @@
     <module>scan</module>
     <module>session</module>
     <module>quarantine</module>
+    <module>monitoring</module>
+    <module>backup</module>
+    <module>migration</module>
+    <module>admin</module>
+    <module>console</module>
     <module>imap</module>
     <module>pop3</module>
     <module>smtp</module>
@@ -94,6 +99,11 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>

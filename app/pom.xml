@@ -14,6 +14,11 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>backup</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>scan</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>

@@ -21,11 +21,12 @@ public class FloorsTest {
     private static final List<List<String>> FLOORS = List.of(
             List.of("cluster", "mail"),
             List.of("support", "replication", "wire", "dns"),
-            List.of("mailstore", "directory", "fulltext", "mailauth", "certificates", "scan", "sieve"),
-            List.of("session", "quarantine"),
+            List.of("mailstore", "directory", "fulltext", "mailauth", "certificates", "scan", "monitoring", "sieve"),
+            List.of("session", "quarantine", "backup"),
             List.of("imap", "pop3", "smtp", "nntp", "managesieve"),
-            List.of("transport", "frontend", "agent"),
+            List.of("transport", "frontend", "agent", "migration"),
             List.of("admin"),
+            List.of("console"),
             List.of("app"));
 
     private static final List<String> PURE = List.of("cluster", "mail", "support");
@@ -52,13 +53,27 @@ public class FloorsTest {
             Map.entry("org.rocksdb", List.of("mailstore")),
             Map.entry("org.apache.lucene", List.of("fulltext")),
             Map.entry("org.bouncycastle", List.of("wire", "directory", "mailauth")),
-            Map.entry("com.fasterxml.jackson.databind", List.of("directory", "scan", "quarantine", "agent", "app")),
+            Map.entry(
+                    "com.fasterxml.jackson.databind",
+                    List.of(
+                            "directory",
+                            "scan",
+                            "monitoring",
+                            "quarantine",
+                            "backup",
+                            "agent",
+                            "migration",
+                            "admin",
+                            "console",
+                            "app")),
             Map.entry("org.snakeyaml", List.of("app")),
             Map.entry("org.apache.hc", List.of("scan", "wire")),
             Map.entry("com.unboundid", List.of("directory")),
             Map.entry("org.shredzone", List.of("certificates")),
             Map.entry("org.apache.tika", List.of("scan")),
             Map.entry("org.apache.commons", List.of("scan")),
+            Map.entry("io.helidon", List.of("admin", "console")),
+            Map.entry("gg.jte", List.of("console")),
             Map.entry("org.tukaani", List.of("scan")),
             Map.entry("org.xbill", List.of("dns")),
             Map.entry("picocli", List.of("app")));

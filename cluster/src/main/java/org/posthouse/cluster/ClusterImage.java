@@ -50,7 +50,7 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = MailFlow.Unwritten.class)
         MailFlow mailFlow) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 11;
+    public static final int FEATURE_LEVEL = 12;
 
     /// From this level on every node applies actions on mail by the rules of this release, and delivers to other
     /// domains.

@@ -1,0 +1,2 @@
+/// The HTTP API, and who may do what.
+package org.posthouse.admin;

@@ -1,0 +1,2 @@
+/// The web console and the account page.
+package org.posthouse.console;

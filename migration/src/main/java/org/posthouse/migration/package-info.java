@@ -1,0 +1,2 @@
+/// Import of mail and users from other servers and from files, and export.
+package org.posthouse.migration;

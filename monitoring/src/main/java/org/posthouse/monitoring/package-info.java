@@ -1,0 +1,2 @@
+/// Metrics, their history, and alerts.
+package org.posthouse.monitoring;
