@@ -1,0 +1,11 @@
+package org.posthouse.monitoring;
+
+/// A trouble that lasted long enough to tell somebody. Times are milliseconds since 1970.
+///
+/// @param resolved 0 while it lasts
+public record Alert(Trouble trouble, long raised, long resolved) {
+    /// Whether it still lasts.
+    public boolean firing() {
+        return resolved == 0;
+    }
+}

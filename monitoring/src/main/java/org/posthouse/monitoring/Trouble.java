@@ -1,0 +1,31 @@
+package org.posthouse.monitoring;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Locale;
+
+/// Something that needs a person, as `status`, the console and alerts tell it.
+///
+/// @param id stays the same while it lasts: its kind, and after a colon what it concerns (`node-down:n2`)
+/// @param since milliseconds since 1970; 0 if that is not known
+/// @param means for users
+/// @param remedy what to do
+public record Trouble(String id, Severity severity, String what, long since, String means, String remedy) {
+    /// The milder first.
+    public enum Severity {
+        /// Users notice nothing yet.
+        WARNING,
+        /// Mail or logins fail, or nothing can fail over.
+        CRITICAL;
+
+        /// In lower case.
+        @JsonValue
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// The id without what it concerns.
+    public String kind() {
+        return id.split(":", 2)[0];
+    }
+}
