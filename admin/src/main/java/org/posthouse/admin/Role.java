@@ -1,0 +1,61 @@
+package org.posthouse.admin;
+
+import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
+import static org.posthouse.admin.Permission.MANAGE_QUARANTINE;
+import static org.posthouse.admin.Permission.RESET_PASSWORD;
+import static org.posthouse.admin.Permission.TRACE;
+import static org.posthouse.admin.Permission.VIEW_AUDIT;
+import static org.posthouse.admin.Permission.VIEW_CLUSTER;
+import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+import static org.posthouse.admin.Permission.VIEW_QUARANTINE;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+
+/// A user's role, or a token's scope.
+public enum Role {
+    CLUSTER,
+    /// Always limited to some domains.
+    DOMAIN,
+    /// May be limited to some domains.
+    HELP_DESK,
+    READ_ONLY,
+    /// For tokens only.
+    METRICS,
+    /// Everybody else: their own page and no more.
+    USER;
+
+    /// What it allows.
+    public Set<Permission> permissions() {
+        return switch (this) {
+            case CLUSTER -> EnumSet.allOf(Permission.class);
+            case DOMAIN ->
+                EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD, MANAGE_PEOPLE, VIEW_QUARANTINE, MANAGE_QUARANTINE);
+            case HELP_DESK -> EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD);
+            case READ_ONLY -> EnumSet.of(Permission.METRICS, VIEW_CLUSTER, VIEW_PEOPLE, TRACE, VIEW_AUDIT);
+            case METRICS -> EnumSet.of(Permission.METRICS);
+            case USER -> EnumSet.noneOf(Permission.class);
+        };
+    }
+
+    /// As commands and JSON spell it: `help-desk`.
+    @JsonValue
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// The inverse of [#word], in any case and with or without the hyphen.
+    ///
+    /// @throws IllegalArgumentException if there is none
+    public static Role parse(String word) {
+        return Arrays.stream(values())
+                .filter(role -> role != USER)
+                .filter(role -> role.name().replace("_", "").equalsIgnoreCase(word.replaceAll("[-_ ]", "")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no role '" + word
+                        + "', but cluster, domain, help-desk, read-only, and for tokens metrics"));
+    }
+}
