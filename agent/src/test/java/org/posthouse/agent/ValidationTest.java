@@ -148,7 +148,8 @@ class ValidationTest {
                 planned.names(),
                 settings,
                 planned.frontEnds(),
-                planned.mailFlow());
+                planned.mailFlow(),
+                planned.registry());
     }
 
     @Test

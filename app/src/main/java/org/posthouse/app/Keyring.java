@@ -41,7 +41,12 @@ final class Keyring {
         LDAP,
         DKIM,
         ACME,
-        SRS
+        SRS,
+        TOTP,
+        SESSION,
+        ALERT,
+        BACKUP,
+        IMPORT
     }
 
     Keyring(Path file) throws IOException {

@@ -175,6 +175,7 @@ final class Secrets implements LinkService {
     void catchUp() {
         if (!cluster.image().directory().providers().secrets().allMatch(keyring::opens)
                 || !cluster.image().certificates().acme().secrets().allMatch(keyring::opens)
+                || !cluster.image().registry().secrets().allMatch(keyring::opens)
                 || !cluster.image().mailFlow().secrets().allMatch(keyring::opens)) {
             fetch();
         }

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 /// @param settings what holds for the cluster as a whole
 /// @param frontEnds what operators want of those
 /// @param mailFlow connectors and keys
+/// @param registry what services keep here
 public record ClusterImage(
         String id,
         String name,
@@ -48,7 +49,10 @@ public record ClusterImage(
         FrontEnds frontEnds,
 
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = MailFlow.Unwritten.class)
-        MailFlow mailFlow) {
+        MailFlow mailFlow,
+
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Registry.Unwritten.class)
+        Registry registry) {
     /// The feature level that this release writes and reads.
     public static final int FEATURE_LEVEL = 12;
 
@@ -81,7 +85,8 @@ public record ClusterImage(
             Collections.emptySortedMap(),
             ClusterSettings.NONE,
             FrontEnds.NONE,
-            MailFlow.NONE);
+            MailFlow.NONE,
+            Registry.EMPTY);
 
     public ClusterImage {
         certificates = certificates == null ? Certificates.NONE : certificates; // an image of feature level 2
@@ -89,6 +94,7 @@ public record ClusterImage(
         settings = settings == null ? ClusterSettings.NONE : settings; // of feature level 3
         frontEnds = frontEnds == null ? FrontEnds.NONE : frontEnds; // of feature level 3
         mailFlow = mailFlow == null ? MailFlow.NONE : mailFlow; // of feature level 9
+        registry = registry == null ? Registry.EMPTY : registry; // of feature level 11
     }
 
     /// Another image in the making; what is not set stays as it is.
@@ -108,6 +114,7 @@ public record ClusterImage(
         private ClusterSettings settings;
         private FrontEnds frontEnds;
         private MailFlow mailFlow;
+        private Registry registry;
 
         private Next(ClusterImage image) {
             id = image.id;
@@ -125,6 +132,7 @@ public record ClusterImage(
             settings = image.settings;
             frontEnds = image.frontEnds;
             mailFlow = image.mailFlow;
+            registry = image.registry;
         }
 
         private ClusterImage image() {
@@ -143,7 +151,8 @@ public record ClusterImage(
                     names,
                     settings,
                     frontEnds,
-                    mailFlow);
+                    mailFlow,
+                    registry);
         }
     }
 
@@ -468,6 +477,10 @@ public record ClusterImage(
 
     ClusterImage mailFlow(MailFlow changed) {
         return copy(next -> next.mailFlow = changed);
+    }
+
+    ClusterImage registry(Registry changed) {
+        return copy(next -> next.registry = changed);
     }
 
     ClusterImage directory(DirectoryImage changed) {

@@ -99,7 +99,8 @@ public final class ClusterRecovery {
                 image.names(),
                 image.settings(),
                 image.frontEnds(),
-                image.mailFlow());
+                image.mailFlow(),
+                image.registry());
     }
 
     private static ReplicaSet only(String node, int incarnation) {

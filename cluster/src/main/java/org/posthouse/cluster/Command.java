@@ -18,7 +18,8 @@ public sealed interface Command {
                     MailFlowCommand,
                     ProviderCommand,
                     PublicAddressCommand,
-                    ScanCommand {
+                    ScanCommand,
+                    UpdateRegistry {
         /// As [Command#origin].
         Origin givenBy();
 

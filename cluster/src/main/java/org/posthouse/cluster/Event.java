@@ -21,6 +21,7 @@ public sealed interface Event {
                     MailPropertySet,
                     ProviderEvent,
                     PublicAddressEvent,
+                    RegistryUpdated,
                     ScanEvent {
         /// As [Event#needsLevel].
         int level();

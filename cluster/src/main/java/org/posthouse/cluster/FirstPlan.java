@@ -138,7 +138,8 @@ public record FirstPlan(
                 Collections.emptySortedMap(),
                 ClusterSettings.FIRST,
                 FrontEnds.NONE,
-                MailFlow.NONE);
+                MailFlow.NONE,
+                Registry.EMPTY);
     }
 
     private VirtualServer server(int index, long now) {

@@ -77,7 +77,8 @@ final class GroupNames {
                 Collections.emptySortedMap(),
                 in.settings(),
                 in.frontEnds(),
-                in.mailFlow());
+                in.mailFlow(),
+                in.registry());
     }
 
     private static DirectoryImage.User on(DirectoryImage.User user, UnaryOperator<String> renaming) {

@@ -25,6 +25,7 @@ public final class RestrictedRole {
             case Command.SetResourceProperty c when Programs.decidesWhatRuns(c.property()) -> Optional.of(PROGRAMS);
             case Command.AddNode _, Command.EvictNode _, AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ ->
                 Optional.of("admit or evict machines and operators");
+            case UpdateRegistry _ -> Optional.of("change administrators, alerts, backups or imports");
             case ProviderCommand _ -> Optional.of(PROVIDERS);
             case AcmeCommand.RequestCertificate _, AcmeCommand.StopAcme _ ->
                 Optional.of("say where certificates come from");

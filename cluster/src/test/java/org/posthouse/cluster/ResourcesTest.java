@@ -287,7 +287,8 @@ class ResourcesTest extends ModelStories {
                 now.names(),
                 now.settings(),
                 now.frontEnds(),
-                now.mailFlow());
+                now.mailFlow(),
+                now.registry());
         Decision refused = Coordinator.decide(old, create("web", "program", Map.of("start", "x")), 0);
         assertThat(refused.reply().message()).contains("the cluster is at feature level 1, this needs 2");
         assertThat(Coordinator.decide(old, new Command.SetResourceWanted("vs1", "imap", false), 0)

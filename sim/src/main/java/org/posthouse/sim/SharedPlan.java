@@ -36,7 +36,8 @@ final class SharedPlan {
                 planned.names(),
                 planned.settings(),
                 planned.frontEnds(),
-                planned.mailFlow());
+                planned.mailFlow(),
+                planned.registry());
     }
 
     private static VirtualServer shared(VirtualServer server) {

@@ -1,0 +1,65 @@
+package org.posthouse.cluster;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/// Tables of small records that services keep in the image: roles, schedules, jobs. The cluster does not look into
+/// them. Changed by [UpdateRegistry].
+public record Registry(SortedMap<String, SortedMap<String, Entry>> tables) {
+    /// The feature level at which this can be read.
+    public static final int LEVEL = 12;
+
+    /// As it is at first.
+    public static final Registry EMPTY = new Registry(Collections.emptySortedMap());
+
+    /// @param value usually JSON
+    /// @param secret encrypted with a key that only nodes have, or `""`
+    /// @param version of the image that wrote it
+    public record Entry(
+            String value,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String secret,
+            long version) {
+        public Entry {
+            secret = secret == null ? "" : secret;
+        }
+    }
+
+    /// Leaves [#EMPTY] out of what is written.
+    static final class Unwritten {
+        @Override
+        public boolean equals(Object value) {
+            return value == null || EMPTY.equals(value);
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
+    /// A table by key; the same object until it is changed.
+    public SortedMap<String, Entry> table(String name) {
+        return tables.getOrDefault(name, Collections.emptySortedMap());
+    }
+
+    /// One entry.
+    public Optional<Entry> get(String table, String key) {
+        return Optional.ofNullable(table(table).get(key));
+    }
+
+    /// The version of an entry; 0 if there is none.
+    public long version(String table, String key) {
+        return get(table, key).map(Entry::version).orElse(0L);
+    }
+
+    /// All that is encrypted.
+    public Stream<String> secrets() {
+        return tables.values().stream()
+                .flatMap(table -> table.values().stream())
+                .map(Entry::secret)
+                .filter(secret -> !secret.isEmpty());
+    }
+}
