@@ -56,6 +56,7 @@
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.6.8</logback.version>
+    <helidon.version>4.5.0</helidon.version>
     <httpcore.version>5.4.3</httpcore.version>
     <unboundid.version>7.0.5</unboundid.version>
     <acme4j.version>4.0.0</acme4j.version>
@@ -126,6 +127,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
+      <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId><version>${helidon.version}</version></dependency>
       <dependency><groupId>com.unboundid</groupId><artifactId>unboundid-ldapsdk</artifactId><version>${unboundid.version}</version></dependency>
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${acme4j.version}</version></dependency>
       <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId><version>${tika.version}</version></dependency>

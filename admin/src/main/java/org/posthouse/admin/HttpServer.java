@@ -1,0 +1,140 @@
+package org.posthouse.admin;
+
+import io.helidon.common.concurrency.limits.FixedLimit;
+import io.helidon.common.context.Context;
+import io.helidon.http.HttpException;
+import io.helidon.http.encoding.ContentEncodingContext;
+import io.helidon.http.media.MediaContext;
+import io.helidon.webserver.CloseConnectionException;
+import io.helidon.webserver.ListenerConfig;
+import io.helidon.webserver.ListenerContext;
+import io.helidon.webserver.Router;
+import io.helidon.webserver.http.DirectHandlers;
+import io.helidon.webserver.http.FilterChain;
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.HttpService;
+import io.helidon.webserver.http.RoutingRequest;
+import io.helidon.webserver.http.RoutingResponse;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.helidon.webserver.http1.Http1Config;
+import io.helidon.webserver.http1.Http1ConnectionSelector;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.posthouse.wire.Duplex;
+import org.posthouse.wire.Listener;
+import org.posthouse.wire.ServiceGate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Serves HTTP/1.1 by Helidon on the conversations that it is given. It has no port and no thread of its own.
+public final class HttpServer {
+    /// Of a request.
+    public static final int BODY_BYTES_MAX = 16 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+
+    /// A handler may replace them.
+    private static final Map<String, String> HEADERS = Map.of(
+            "Content-Security-Policy",
+            "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+            "X-Content-Type-Options",
+            "nosniff",
+            "Referrer-Policy",
+            "same-origin",
+            "Cache-Control",
+            "no-store");
+
+    private final Router router;
+    private final Http1ConnectionSelector http =
+            Http1ConnectionSelector.builder().config(Http1Config.create()).build();
+    private final ListenerContext listener = new Shared(
+            Context.create(),
+            MediaContext.create(),
+            ContentEncodingContext.create(),
+            DirectHandlers.create(),
+            ListenerConfig.builder().maxPayloadSize(BODY_BYTES_MAX).buildPrototype(),
+            Executors.newVirtualThreadPerTaskExecutor());
+
+    private record Shared(
+            Context context,
+            MediaContext mediaContext,
+            ContentEncodingContext contentEncodingContext,
+            DirectHandlers directHandlers,
+            ListenerConfig config,
+            ExecutorService executor)
+            implements ListenerContext {}
+
+    /// @param services their routes have full paths and are tried in this order; each authenticates for itself
+    public HttpServer(List<HttpService> services) {
+        HttpRouting.Builder routing = HttpRouting.builder().addFilter(HttpServer::addHeaders);
+        services.forEach(service -> routing.register(service));
+        routing.error(Problem.class, (_, response, problem) -> send(response, problem));
+        routing.error(
+                HttpException.class,
+                (_, response, e) -> send(response, new Problem(e.status().code(), e.getMessage())));
+        routing.error(DeniedException.class, (_, response, e) -> send(response, new Problem(403, e.getMessage())));
+        routing.error(Exception.class, (request, response, e) -> {
+            LOG.warn("The request for {} failed.", request.path().rawPath(), e);
+            send(response, new Problem(500, "the request failed; the node's log says why"));
+        });
+        router = Router.builder().addRouting(routing).build();
+        router.beforeStart();
+    }
+
+    /// The client's address as the front end saw it. No header can change it.
+    public static InetAddress client(ServerRequest request) {
+        return ((InetSocketAddress) request.remotePeer().address()).getAddress();
+    }
+
+    /// Serves plain HTTP on a free port of the loopback address, for tests.
+    public Listener listenOnLoopback() throws IOException {
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        return Listener.open(
+                new Listener.Plan(
+                        "http",
+                        address,
+                        Listener.Limits.DEFAULT,
+                        Optional.empty(),
+                        false,
+                        ServiceGate.alwaysOpen(),
+                        _ -> ""),
+                this::serve);
+    }
+
+    /// Answers requests until the client leaves, then closes the conversation.
+    public void serve(Duplex client) throws IOException {
+        try (client) {
+            client.readTimeout(SILENCE_MAX);
+            http.connection(new DuplexContext(client, listener, router)).handle(FixedLimit.create());
+        } catch (CloseConnectionException e) {
+            LOG.trace("An HTTP connection ended.", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void addHeaders(FilterChain chain, RoutingRequest request, RoutingResponse response) {
+        HEADERS.forEach(response::header);
+        chain.proceed();
+    }
+
+    private static void send(ServerResponse response, Problem problem) {
+        HEADERS.forEach(response::header);
+        if (problem.status() == 401) {
+            response.header("WWW-Authenticate", "Bearer"); // RFC 9110, 15.5.2
+        }
+        response.status(problem.status())
+                .header("Content-Type", Problem.MEDIA_TYPE)
+                .send(problem.json().toString().getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,84 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A command as the API offers it.
+///
+/// @param name the command's words: `user add`
+/// @param changes whether it may change anything (POST) or only reads (GET)
+/// @param task whether it may take long, so that the API answers with a [Task]
+public record Operation(
+        String name, String summary, Permission permission, boolean changes, boolean task, List<Parameter> parameters) {
+
+    /// The JSON type of an argument, or of its elements.
+    public enum Type {
+        STRING,
+        INTEGER,
+        BOOLEAN
+    }
+
+    /// What an argument stands for.
+    public enum Kind {
+        PLAIN,
+        /// A mail address of the cluster, as typed: any case, perhaps without its domain.
+        ADDRESS,
+        /// A domain of the cluster, as typed.
+        DOMAIN,
+        /// A password or key, which is never logged.
+        SECRET,
+        /// The content of a file in Base64, which is never logged.
+        UPLOAD
+    }
+
+    /// @param name an option without its dashes (`dry-run`), or a positional parameter's label in lower case
+    /// @param repeated whether it takes an array; a single value is accepted too
+    /// @param choices empty for any value
+    public record Parameter(
+            String name,
+            String description,
+            Type type,
+            Kind kind,
+            boolean required,
+            boolean repeated,
+            List<String> choices) {
+
+        /// Whether its value has to stay out of logs and URLs.
+        public boolean confidential() {
+            return kind == Kind.SECRET || kind == Kind.UPLOAD;
+        }
+
+        /// What is given for it, as text.
+        public List<String> values(JsonNode arguments) {
+            JsonNode given = arguments.path(name);
+            return (given.isArray() ? given.valueStream() : Stream.of(given))
+                    .filter(value -> !value.isMissingNode() && !value.isNull())
+                    .map(JsonNode::asText)
+                    .toList();
+        }
+    }
+
+    /// `/api/user/add`
+    public String path() {
+        return "/api/" + name.replace(' ', '/');
+    }
+
+    /// All values that are given for parameters of a kind.
+    public List<String> values(Kind kind, JsonNode arguments) {
+        return parameters.stream()
+                .filter(parameter -> parameter.kind() == kind)
+                .flatMap(parameter -> parameter.values(arguments).stream())
+                .toList();
+    }
+
+    /// The arguments without secrets and uploads.
+    public ObjectNode redacted(ObjectNode arguments) {
+        ObjectNode shown = arguments.deepCopy();
+        parameters.stream()
+                .filter(parameter -> parameter.confidential() && shown.has(parameter.name()))
+                .forEach(parameter -> shown.put(parameter.name(), "(hidden)"));
+        return shown;
+    }
+}

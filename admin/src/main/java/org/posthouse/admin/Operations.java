@@ -1,0 +1,34 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/// What the commands do, behind the [Guard]. Each method fails by throwing a [Problem].
+public interface Operations {
+    /// All that are offered.
+    List<Operation> all();
+
+    /// The operation of that name: `user add`.
+    default Operation named(String name) {
+        return all().stream()
+                .filter(operation -> operation.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Problem(404, "there is no operation '" + name + "'"));
+    }
+
+    /// Runs an operation to its end.
+    ///
+    /// @param arguments by [Operation.Parameter#name]; numbers and booleans may be strings, as forms send them
+    /// @return what the command prints with `--json`; for one without, `{"done": true, "message": TEXT}`
+    JsonNode run(Caller caller, String name, ObjectNode arguments);
+
+    /// Starts an operation in the background.
+    Task start(Caller caller, String name, ObjectNode arguments);
+
+    /// A task of any node.
+    Task task(Caller caller, String id);
+
+    /// The recent tasks of all nodes, newest first, without their results.
+    List<Task> tasks(Caller caller);
+}
