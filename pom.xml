@@ -65,6 +65,10 @@
     <xz.version>1.10</xz.version>
     <commons-io.version>2.20.0</commons-io.version>
     <dnsjava.version>3.6.5</dnsjava.version>
+    <jte.version>3.2.5</jte.version>
+    <!-- These two are also part of the paths in console's Assets. -->
+    <htmx.version>2.0.4</htmx.version>
+    <pico.version>2.1.1</pico.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <junit.version>6.1.3</junit.version>
     <jqwik.version>1.10.1</jqwik.version>
@@ -135,6 +139,9 @@
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId><version>${pico.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>

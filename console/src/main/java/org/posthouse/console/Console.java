@@ -1,0 +1,27 @@
+package org.posthouse.console;
+
+import io.helidon.webserver.http.HttpRules;
+import io.helidon.webserver.http.HttpService;
+import io.helidon.webserver.http.ServerRequest;
+import java.util.Optional;
+import java.util.function.Function;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.ClusterView;
+import org.posthouse.admin.Operations;
+import org.posthouse.monitoring.Monitoring;
+
+/// The administrators' pages.
+///
+/// @param callers says who is signed in
+public record Console(
+        ClusterView cluster,
+        Operations operations,
+        Monitoring monitoring,
+        Function<ServerRequest, Optional<Caller>> callers)
+        implements HttpService {
+
+    @Override
+    public void routing(HttpRules rules) {
+        Assets.register(rules);
+    }
+}

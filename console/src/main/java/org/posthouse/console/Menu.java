@@ -1,0 +1,70 @@
+package org.posthouse.console;
+
+import static org.posthouse.admin.Permission.TRACE;
+import static org.posthouse.admin.Permission.VIEW_AUDIT;
+import static org.posthouse.admin.Permission.VIEW_CLUSTER;
+import static org.posthouse.admin.Permission.VIEW_PEOPLE;
+import static org.posthouse.admin.Permission.VIEW_QUARANTINE;
+
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.Permission;
+
+/// The pages that the navigation offers.
+final class Menu {
+    record Section(String title, List<Link> links) {}
+
+    record Link(String path, String label, Optional<Permission> needs) {
+        Link(String path, String label, Permission needs) {
+            this(path, label, Optional.of(needs));
+        }
+    }
+
+    private static final List<Section> ALL = List.of(
+            section(
+                    "Cluster",
+                    new Link("/", "Overview", VIEW_CLUSTER),
+                    new Link("/servers", "Virtual servers", VIEW_CLUSTER),
+                    new Link("/nodes", "Nodes", VIEW_CLUSTER),
+                    new Link("/front-ends", "Front ends", VIEW_CLUSTER),
+                    new Link("/events", "Events", VIEW_CLUSTER),
+                    new Link("/charts", "Charts", VIEW_CLUSTER),
+                    new Link("/validation", "Validation", VIEW_CLUSTER)),
+            section(
+                    "Mail",
+                    new Link("/people", "People", VIEW_PEOPLE),
+                    new Link("/addresses", "Addresses", VIEW_PEOPLE),
+                    new Link("/queue", "Queue", VIEW_CLUSTER),
+                    new Link("/trace", "Trace", TRACE),
+                    new Link("/quarantine", "Quarantine", VIEW_QUARANTINE)),
+            section(
+                    "Access",
+                    new Link("/access/roles", "Roles", VIEW_AUDIT),
+                    new Link("/access/tokens", "Tokens", VIEW_AUDIT),
+                    new Link("/audit", "Audit log", VIEW_AUDIT),
+                    new Link("/account", "Your account", Optional.empty())));
+
+    private Menu() {}
+
+    /// Only what the caller may open.
+    static List<Section> of(Caller caller) {
+        return ALL.stream()
+                .map(section -> new Section(
+                        section.title(),
+                        section.links().stream()
+                                .filter(link -> link.needs().map(caller::may).orElse(true))
+                                .toList()))
+                .filter(section -> !section.links().isEmpty())
+                .toList();
+    }
+
+    /// Where the caller starts.
+    static String home(Caller caller) {
+        return of(caller).getFirst().links().getFirst().path();
+    }
+
+    private static Section section(String title, Link... links) {
+        return new Section(title, List.of(links));
+    }
+}

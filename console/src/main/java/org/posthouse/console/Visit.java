@@ -1,0 +1,192 @@
+package org.posthouse.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Method;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.HttpServer;
+import org.posthouse.admin.Permission;
+import org.posthouse.admin.Problem;
+
+/// One request of a browser, and its answer.
+final class Visit {
+    private static final HeaderName HTMX = HeaderNames.create("HX-Request");
+    private static final String NOTICE_COOKIE = "__Host-notice";
+    private static final int NOTICE_CHARS_MAX = 400;
+    private static final int FORM_BYTES_MAX = 64 << 10;
+    private static final int FIELDS_MAX = 100;
+
+    private final Routes routes;
+    private final ServerRequest request;
+    private final ServerResponse response;
+    private final Optional<Caller> caller;
+    private Map<String, String> fields;
+
+    Visit(Routes routes, ServerRequest request, ServerResponse response) {
+        this.routes = routes;
+        this.request = request;
+        this.response = response;
+        this.caller = routes.callers().apply(request);
+    }
+
+    ServerRequest request() {
+        return request;
+    }
+
+    ServerResponse response() {
+        return response;
+    }
+
+    /// Whoever is not signed in is sent to do so.
+    Caller caller() {
+        return caller.orElseThrow(() -> new Problem(401, "sign in first"));
+    }
+
+    /// What stands for `{name}` in the route.
+    String path(String name) {
+        return request.path().pathParameters().get(name);
+    }
+
+    /// A field of the form, which for a GET is the query; `""` if it is missing.
+    String field(String name) {
+        return secret(name).strip();
+    }
+
+    /// A field with the spaces around it.
+    String secret(String name) {
+        if (fields == null) {
+            boolean posted = request.prologue().method().equals(Method.POST);
+            fields = new HashMap<>();
+            for (String pair : (posted ? body() : request.query().rawValue()).split("&", FIELDS_MAX)) {
+                String[] parts = pair.split("=", 2);
+                fields.put(decode(parts[0]), parts.length == 2 ? decode(parts[1]) : "");
+            }
+        }
+        return fields.getOrDefault(name, "");
+    }
+
+    /// Those of these fields that are filled in, for an operation.
+    ObjectNode arguments(String... names) {
+        ObjectNode arguments = JsonNodeFactory.instance.objectNode();
+        for (String name : names) {
+            if (!field(name).isEmpty()) {
+                arguments.put(name, field(name));
+            }
+        }
+        return arguments;
+    }
+
+    /// Runs an operation in the caller's name: checked and audited as in the API.
+    JsonNode run(String operation, ObjectNode arguments) {
+        return routes.operations().run(caller(), operation, arguments);
+    }
+
+    /// Answers with a page.
+    void show(String template, Map<String, ?> parameters) {
+        String notice = byScript() ? "" : cookie(NOTICE_COOKIE);
+        if (!notice.isEmpty()) {
+            leaveNotice("", 0);
+        }
+        String cluster = caller.isPresent() ? routes.cluster().image().name() : "";
+        Frame frame = new Frame(cluster, request.path().path(), caller, ZonedDateTime.now(zone()), notice);
+        send("text/html", Templates.render(template, frame, parameters));
+    }
+
+    void redirect(String path) {
+        if (byScript()) {
+            response.header("HX-Redirect", path).send();
+        } else {
+            response.status(303).header("Location", path).send();
+        }
+    }
+
+    /// Goes to a page that says once what was done.
+    void redirect(String path, String notice) {
+        leaveNotice(notice.length() > NOTICE_CHARS_MAX ? notice.substring(0, NOTICE_CHARS_MAX) + "…" : notice, 30);
+        redirect(path);
+    }
+
+    /// A form shows the reason in place, and keeps what was typed.
+    void fail(int status, String reason) {
+        if (status == 401) {
+            redirect("/sign-in");
+            return;
+        }
+        response.status(status);
+        if (byScript()) {
+            send("text/plain", Text.sentence(reason));
+        } else {
+            show("problem", Map.of("status", status, "reason", Text.sentence(reason)));
+        }
+    }
+
+    /// The browser's, which console.js tells.
+    ZoneId zone() {
+        try {
+            return ZoneId.of(cookie("zone"));
+        } catch (DateTimeException _) {
+            return ZoneOffset.UTC;
+        }
+    }
+
+    void send(String type, String text) {
+        response.header("Content-Type", type + "; charset=utf-8").send(text.getBytes(UTF_8));
+    }
+
+    private boolean byScript() {
+        return request.headers().contains(HTMX);
+    }
+
+    private String body() {
+        if (!request.content().hasEntity()) {
+            return "";
+        }
+        boolean uploads =
+                caller.filter(who -> who.may(Permission.MANAGE_PEOPLE)).isPresent();
+        int bytesMax = uploads ? HttpServer.BODY_BYTES_MAX : FORM_BYTES_MAX;
+        try (InputStream in = request.content().inputStream()) {
+            byte[] body = in.readNBytes(bytesMax + 1);
+            if (body.length > bytesMax) {
+                throw new Problem(413, "the form is too large");
+            }
+            return new String(body, UTF_8);
+        } catch (IOException _) {
+            throw new Problem(400, "the form did not arrive completely");
+        }
+    }
+
+    private String cookie(String name) {
+        return decode(request.headers().cookies().first(name).orElse(""));
+    }
+
+    private void leaveNotice(String text, int seconds) {
+        String cookie = NOTICE_COOKIE + "=" + URLEncoder.encode(text, UTF_8) + "; Max-Age=" + seconds;
+        response.headers().add(HeaderNames.SET_COOKIE, cookie + "; Path=/; Secure; HttpOnly; SameSite=Strict");
+    }
+
+    private static String decode(String encoded) {
+        try {
+            return URLDecoder.decode(encoded, UTF_8);
+        } catch (IllegalArgumentException _) {
+            return encoded; // a % that somebody typed into the address bar
+        }
+    }
+}

@@ -1,0 +1,57 @@
+@import gg.jte.Content
+@param Frame frame
+@param String title
+@param String lead = ""
+@param Content actions = null
+@param Content body
+<!DOCTYPE html>
+<html lang="en" data-version="${Assets.VERSION}">
+<head>
+  <meta charset="utf-8">
+  <meta name="viewport" content="width=device-width, initial-scale=1">
+  <meta name="htmx-config" content='{"includeIndicatorStyles":false,"allowEval":false,"allowScriptTags":false,"historyCacheSize":0,"refreshOnHistoryMiss":true,"timeout":120000}'>
+  <title>${title} · Posthouse</title>
+  <link rel="icon" href="${Assets.url("icon.svg")}">
+  <link rel="stylesheet" href="${Assets.url("pico.min.css")}">
+  <link rel="stylesheet" href="${Assets.url("console.css")}">
+  <script src="${Assets.url("htmx.min.js")}" defer></script>
+  <script src="${Assets.url("console.js")}"></script>
+</head>
+<body class="${frame.caller().isEmpty() ? "alone" : "framed"}" hx-target="main" hx-select="main" hx-swap="outerHTML">
+<a class="skip" href="#main">Skip to the content</a>
+<header>
+  <a class="brand" href="/">
+    <img src="${Assets.url("icon.svg")}" alt="" width="32" height="32">
+    <span>Posthouse <small>${frame.cluster()}</small></span>
+  </a>
+  @if(frame.caller().isPresent())
+    <button type="button" class="quiet" popovertarget="menu">Menu</button>
+    <nav id="menu" aria-label="Pages" popover>
+      @for(Menu.Section section : frame.menu())
+        <p>${section.title()}</p>
+        @for(Menu.Link link : section.links())
+          <a href="${link.path()}" aria-current="${frame.current(link)}">${link.label()}</a>
+        @endfor
+      @endfor
+      <div class="person">
+        <small>${frame.caller().get().name()}</small>
+        @template.part.form(action = "/sign-out", submit = "Sign out", look = "quiet")
+        <button type="button" class="quiet" id="theme">Theme</button>
+      </div>
+    </nav>
+  @endif
+</header>
+<main id="main">
+  <div class="heading">
+    <div>
+      <h1>${title}</h1>
+      @if(!lead.isEmpty())<p>${lead}</p>@endif
+    </div>
+    <div class="actions">${actions}</div>
+  </div>
+  <p id="connection" class="note warn" role="status"></p>
+  @if(!frame.notice().isEmpty())<p class="note good" role="status">${frame.notice()}</p>@endif
+  ${body}
+</main>
+</body>
+</html>

@@ -1,0 +1,19 @@
+@param String columns
+@param boolean empty = false
+@param String otherwise = "None."
+@param gg.jte.Content rows
+<%-- columns: headings, with | between them. On a phone each row becomes a block, and they become labels. --%>
+@if(empty)
+  <p class="empty">${otherwise}</p>
+@else
+  <table>
+    <thead>
+      <tr>
+        @for(String column : columns.split("\\|"))
+          <th scope="col"><span class="${column.equals("Actions") ? "unseen" : null}">${column}</span></th>
+        @endfor
+      </tr>
+    </thead>
+    <tbody>${rows}</tbody>
+  </table>
+@endif
