@@ -171,6 +171,8 @@ final class StoreNames {
             case Action.Note a ->
                 new Action.Note(a.number(), a.what(), a.users(), a.notice().map(this::enqueue));
             case Action.Append a -> append(a);
+            case Action.Import a ->
+                new Action.Import(storedSurely(a.user()), a.folder(), a.pieces(), a.messages(), a.memos());
             case Action.Replace a -> new Action.Replace(a.mailboxId(), a.uid(), append(a.with()));
             case Action.Create a -> new Action.Create(storedSurely(a.user()), a.name(), a.specialUse());
             case Action.Delete a -> new Action.Delete(stored(a.user()), a.name());

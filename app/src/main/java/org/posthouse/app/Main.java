@@ -43,6 +43,7 @@ public final class Main implements Runnable {
             ResourceCommand.class,
             ResourceTypeCommand.class,
             UserCommand.class,
+            ImportCommand.class,
             AliasCommand.class,
             ForwardCommand.class,
             ListCommand.class,

@@ -190,6 +190,7 @@ final class NodeProcess {
         started.beforeLeaving(transport::beforeMove);
         secrets.start();
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(own, started));
+        services.register(TransferService.KIND, LinkServices::nodesAndFullOperators, new TransferService(started));
         providers.start(services);
         quarantines.start(services, mail.addresses(), scanners, own.resolve("notices"));
         new ProbeService(setup, started, listen(), way, egress.dialer()).register(services);

@@ -141,6 +141,61 @@ public sealed interface Action<R> {
     /// One message of an append.
     record NewMessage(NewBody body, Flags flags, Stamp stamp) {}
 
+    /// Writes a batch of mail from elsewhere into a folder, all or nothing ([FolderWriter]). From feature level 12 on.
+    ///
+    /// @param pieces of long bodies, which this batch or a later one names
+    /// @param memos changes to the user's own table ([UserMail#memos]); `""` removes one
+    record Import(
+            String user,
+            ImportFolder folder,
+            List<Piece> pieces,
+            List<ImportMessage> messages,
+            SortedMap<String, String> memos)
+            implements Action<Appended> {}
+
+    /// Where an import goes; made with its parents if it is missing. `""`, false and 0 leave things as they are.
+    ///
+    /// @param uidValidity whoever gives one answers for it that its UIDs never meant other messages
+    /// @param uidNext at least, after the messages
+    /// @param replace whether an empty folder takes the place of the one that is there; its children stay
+    record ImportFolder(
+            String name, String specialUse, boolean subscribed, long uidValidity, long uidNext, boolean replace) {
+        /// With nothing else said.
+        public static ImportFolder named(String name) {
+            return new ImportFolder(name, "", false, 0, 0, false);
+        }
+
+        /// With a special use.
+        public ImportFolder use(String use) {
+            return new ImportFolder(name, use, subscribed, uidValidity, uidNext, replace);
+        }
+
+        /// Subscribed.
+        public ImportFolder subscribe() {
+            return new ImportFolder(name, specialUse, true, uidValidity, uidNext, replace);
+        }
+
+        /// With UIDVALIDITY and UIDNEXT.
+        public ImportFolder uids(long validity, long next) {
+            return new ImportFolder(name, specialUse, subscribed, validity, next, replace);
+        }
+
+        /// In the place of the one that is there.
+        public ImportFolder replacing() {
+            return new ImportFolder(name, specialUse, subscribed, uidValidity, uidNext, true);
+        }
+    }
+
+    /// One message of an import.
+    ///
+    /// @param uid kept unless it is below UIDNEXT; 0 for the next
+    /// @param key if the user has a memo under it the message is left out, else its UID becomes that memo; `""` for
+    // none
+    record ImportMessage(long uid, String key, NewMessage message) {}
+
+    /// Some bytes of a [NewBody.Staged].
+    record Piece(long stagedId, long offset, NewBody.Inline bytes) {}
+
     /// For APPENDUID.
     record Appended(long mailboxId, long uidValidity, UidSet uids) {}
 

@@ -83,6 +83,8 @@ final class ActionCodec {
     /// The same.
     private static final int REMOVE = 31;
 
+    private static final int IMPORT = 40;
+
     private ActionCodec() {}
 
     /// The two parts.
@@ -103,6 +105,7 @@ final class ActionCodec {
             }
             case Note note -> note(note, asked.octet(NOTE), rest);
             case Action.Remember remember -> Memos.encode(remember, asked.octet(REMEMBER));
+            case Action.Import batch -> ImportActions.encode(batch, asked.octet(IMPORT), rest);
             case Heard heard -> heard(heard, asked.octet(HEARD));
             case Append append -> append(append, asked.octet(APPEND), rest);
             case Replace replace ->
@@ -138,11 +141,8 @@ final class ActionCodec {
             case Delete delete -> asked.octet(DELETE).text(delete.user()).text(delete.name());
             case Rename rename ->
                 asked.octet(RENAME).text(rename.user()).text(rename.from()).text(rename.to());
-            case Subscribe subscribe ->
-                asked.octet(SUBSCRIBE)
-                        .text(subscribe.user())
-                        .text(subscribe.name())
-                        .flag(subscribe.subscribed());
+            case Subscribe to ->
+                asked.octet(SUBSCRIBE).text(to.user()).text(to.name()).flag(to.subscribed());
             case SetAcl set -> setAcl(set, asked.octet(SET_ACL));
             case Annotate annotate -> annotate(annotate, asked.octet(ANNOTATE));
             case ClaimRecent claim -> asked.octet(CLAIM_RECENT).number(claim.mailboxId());
@@ -313,6 +313,7 @@ final class ActionCodec {
             case Enqueue enqueue -> inlineBytes(enqueue.local().body());
             case Append append -> bodyBytes(append);
             case Replace replace -> bodyBytes(replace.with());
+            case Action.Import batch -> ImportActions.bodyBytes(batch);
             default -> 0;
         };
     }
@@ -347,16 +348,16 @@ final class ActionCodec {
         }
     }
 
-    private static int inlineBytes(NewBody body) {
+    static int inlineBytes(NewBody body) {
         return body instanceof NewBody.Inline inline ? inline.bytes().length + 32 : 32;
     }
 
-    private static void flags(ByteWriter out, Flags flags) {
+    static void flags(ByteWriter out, Flags flags) {
         out.octet(flags.bits()).number(flags.keywords().size());
         flags.keywords().forEach(out::text);
     }
 
-    private static void message(NewBody body, Stamp stamp, ByteWriter asked, ByteWriter rest) {
+    static void message(NewBody body, Stamp stamp, ByteWriter asked, ByteWriter rest) {
         rest.signed(stamp.seconds()).signed(stamp.zoneMinutes());
         switch (body) {
             case NewBody.Inline inline -> {
@@ -376,6 +377,7 @@ final class ActionCodec {
         return switch (tag) {
             case DELIVER -> deliver(asked, Likeness.NONE, rest);
             case DELIVER_ONCE -> deliver(asked, likeness(rest), rest);
+            case IMPORT -> ImportActions.decode(asked, rest);
             case HEARD -> heard(asked);
             case ENQUEUE -> enqueue(asked, rest);
             case PASSED -> passed(asked, rest);
@@ -446,11 +448,15 @@ final class ActionCodec {
         int count = asked.count();
         List<NewMessage> messages = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            Flags flags = flags(asked);
-            Stamp stamp = new Stamp(rest.signed(), (int) rest.signed());
-            messages.add(new NewMessage(body(asked, rest), flags, stamp));
+            messages.add(message(asked, rest));
         }
         return new Append(user, mailbox, messages);
+    }
+
+    static NewMessage message(ByteReader asked, ByteReader rest) {
+        Flags flags = flags(asked);
+        Stamp stamp = new Stamp(rest.signed(), (int) rest.signed());
+        return new NewMessage(body(asked, rest), flags, stamp);
     }
 
     private static StoreFlags store(ByteReader asked) {
@@ -505,7 +511,7 @@ final class ActionCodec {
         return rest.flag() ? new NewBody.Staged(rest.fixed64(), length, crc32c) : new NewBody.Inline(rest.blob());
     }
 
-    private static Flags flags(ByteReader in) {
+    static Flags flags(ByteReader in) {
         int bits = in.octet();
         int count = in.count();
         if (count == 0) {

@@ -101,6 +101,7 @@ final class ApplyEntry {
             case Action.Note note -> TransportQueue.note(work, note);
             case Action.Heard heard -> Unheard.heard(work, heard);
             case Action.Append append -> MessageActions.append(work, append);
+            case Action.Import batch -> ImportActions.apply(work, batch);
             case Action.Replace replace -> MessageActions.replace(work, replace);
             case Action.StoreFlags store -> MessageActions.store(work, store);
             case Action.Copy copy -> MessageActions.copy(work, copy);

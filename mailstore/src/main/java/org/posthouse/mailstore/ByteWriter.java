@@ -88,6 +88,10 @@ final class ByteWriter {
         return this;
     }
 
+    int length() {
+        return length;
+    }
+
     byte[] done() {
         return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }

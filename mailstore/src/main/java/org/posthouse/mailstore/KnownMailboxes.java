@@ -40,6 +40,7 @@ final class KnownMailboxes {
                 switch (action) {
                     case Action.Create _,
                             Action.Delete _,
+                            Action.Import _,
                             Action.Rename _,
                             Action.Subscribe _,
                             Action.SetAcl _,

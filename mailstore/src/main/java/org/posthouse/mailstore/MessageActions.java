@@ -251,6 +251,17 @@ final class MessageActions {
         return new Appended(mailbox.id, mailbox.uidValidity, UidSet.range(first, mailbox.uidNext - 1));
     }
 
+    /// Stores one message as the newest of a mailbox.
+    ///
+    /// @return its UID
+    static long add(Work work, MailboxRow mailbox, Action.NewMessage message) {
+        check(work, message.body());
+        FlagWord word = FlagWords.learn(work, message.flags(), mailbox);
+        Arrived body = arrive(work, message.body());
+        refer(work, body, 1);
+        return work.place(mailbox, word, message.stamp(), body.length, body.bodyId);
+    }
+
     static Appended replace(Work work, Action.Replace action) {
         MailboxRow from = work.mailbox(action.mailboxId());
         List<Source> sources = sources(work, from, UidSet.of(action.uid()));

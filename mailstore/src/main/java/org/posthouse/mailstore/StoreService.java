@@ -370,6 +370,7 @@ public final class StoreService implements MailStore {
             case Action.Passed passed -> passed.notice().stream().flatMap(StoreService::newcomers);
             case Action.Note note -> note.notice().stream().flatMap(StoreService::newcomers);
             case Action.Append append -> Stream.of(append.user());
+            case Action.Import batch -> Stream.of(batch.user());
             case Action.Create create -> Stream.of(create.user());
             case Action.Subscribe subscribe -> Stream.of(subscribe.user());
             default -> Stream.empty();
@@ -399,6 +400,7 @@ public final class StoreService implements MailStore {
             case Action.Deliver _,
                     Action.Enqueue _,
                     Action.Append _,
+                    Action.Import _,
                     Action.Replace _,
                     Action.Copy _,
                     Action.Create _,

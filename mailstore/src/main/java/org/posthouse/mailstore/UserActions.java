@@ -91,6 +91,11 @@ final class UserActions {
                 return true;
             });
         }
+        byte[] imported = Keys.named(Keys.MEMO, ImportActions.table(user), "");
+        work.index.scanTexts(imported, imported, (key, value) -> {
+            work.rows.replace(key, value, null);
+            return true;
+        });
         byte[] grants = Keys.named(Keys.GRANT, user, "");
         work.index.scan(grants, grants, (key, _) -> {
             MailboxRow mailbox = work.mailboxOrDead(Keys.mailboxOfGrant(key));

@@ -52,7 +52,7 @@ final class Views {
         lock.lock();
         try {
             ChunkedView before = cached.get(mailbox.id);
-            if (before != null && mailbox.dead) {
+            if (before != null && (mailbox.dead || (change == null && before.uidNext() != mailbox.uidNext))) {
                 cached.remove(mailbox.id);
                 messages -= before.size();
             } else if (before != null && change != null) {

@@ -108,6 +108,7 @@ final class ModelTest {
                     Action.Note _,
                     Action.Remember _,
                     Action.Remove _,
+                    Action.Import _,
                     Action.DropUser _,
                     Action.HandOver _ -> "";
             case Action.Welcome _, Action.Forget _, Action.MakeUrlKey _, Action.DropUrlKeys _, Action.Heard _ -> "";

@@ -1,0 +1,11 @@
+package org.posthouse.app;
+
+import picocli.CommandLine.Command;
+
+/// `posthouse import`.
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description = "Bring mail in from another server or from files.",
+        subcommands = {})
+final class ImportCommand extends OperatorCommand {}

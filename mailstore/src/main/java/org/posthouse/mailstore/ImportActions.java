@@ -1,0 +1,133 @@
+package org.posthouse.mailstore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.posthouse.mail.UidSet;
+
+/// Applies, encodes and decodes [Action.Import].
+final class ImportActions {
+    private static final long UID_MAX = 0xffffffffL;
+
+    /// A given UIDVALIDITY further ahead of the clock is no time, and must not use up those of new mailboxes.
+    private static final long VALIDITY_AHEAD_SECONDS_MAX = 86_400;
+
+    private ImportActions() {}
+
+    /// The table of [Memos] that goes with a user.
+    static String table(String storedAs) {
+        return "import " + storedAs;
+    }
+
+    static Action.Appended apply(Work work, Action.Import action) {
+        if (action.folder().uidValidity() > UID_MAX
+                || action.folder().uidNext() > UID_MAX
+                || action.messages().stream().anyMatch(each -> each.uid() > UID_MAX)) {
+            throw new StoreException(StoreException.Kind.REFUSED, "a UID and a UIDVALIDITY have 32 bits");
+        }
+        MailboxRow mailbox = prepare(work, action.user(), action.folder());
+        boolean noneRecent = mailbox.firstRecent == mailbox.uidNext;
+        for (Action.Piece piece : action.pieces()) {
+            MessageActions.stage(
+                    work,
+                    new Entry.Stage(
+                            0,
+                            work.meta.epoch(),
+                            piece.stagedId(),
+                            piece.offset(),
+                            piece.bytes().bytes()));
+        }
+        String table = table(action.user());
+        UidSet.Builder placed = new UidSet.Builder();
+        for (Action.ImportMessage each : action.messages()) {
+            byte[] key = each.key().isEmpty() ? null : Keys.named(Keys.MEMO, table, each.key());
+            if (key != null && work.rows.get(key) != null) {
+                continue;
+            }
+            mailbox.uidNext = Math.max(mailbox.uidNext, each.uid());
+            long uid = MessageActions.add(work, mailbox, each.message());
+            placed.add(uid);
+            if (key != null) {
+                work.rows.put(key, Long.toString(uid).getBytes(UTF_8));
+            }
+        }
+        mailbox.uidNext = Math.max(mailbox.uidNext, action.folder().uidNext());
+        if (noneRecent) {
+            mailbox.firstRecent = mailbox.uidNext;
+        }
+        Memos.apply(work, new Action.Remember(table, action.memos()));
+        return new Action.Appended(mailbox.id, mailbox.uidValidity, placed.build());
+    }
+
+    private static MailboxRow prepare(Work work, String user, Action.ImportFolder folder) {
+        String name = MailboxNames.forNew(work, folder.name());
+        MailboxActions.ensureUser(work, user);
+        MailboxRow mailbox = work.mailbox(user, name);
+        if (mailbox == null) {
+            mailbox = work.mailbox(MailboxActions.create(work, new Action.Create(user, name, ""))
+                    .mailboxId());
+        } else if (folder.replace()) {
+            MailboxActions.bury(work, mailbox);
+            Rows.UserRow left = work.user(user).plus(-mailbox.messages, -mailbox.bytes);
+            work.user(
+                    user, new Rows.UserRow(left.messages(), left.bytes(), left.mailboxes() - 1, left.subscriptions()));
+            mailbox = MailboxActions.make(work, user, name, mailbox.specialUse);
+        }
+        if (!folder.specialUse().isEmpty()) {
+            mailbox.specialUse = folder.specialUse();
+        }
+        if (folder.uidValidity() > 0) {
+            mailbox.uidValidity = folder.uidValidity();
+            if (folder.uidValidity() <= work.seconds() + VALIDITY_AHEAD_SECONDS_MAX) {
+                work.meta.uidValidityLast = Math.max(work.meta.uidValidityLast, folder.uidValidity());
+            }
+        }
+        if (folder.subscribed()) {
+            MailboxActions.subscribe(work, new Action.Subscribe(user, name, true));
+        }
+        return mailbox;
+    }
+
+    static int bodyBytes(Action.Import action) {
+        return Stream.concat(
+                        action.pieces().stream().map(Action.Piece::bytes),
+                        action.messages().stream().map(each -> each.message().body()))
+                .mapToInt(ActionCodec::inlineBytes)
+                .sum();
+    }
+
+    static void encode(Action.Import action, ByteWriter asked, ByteWriter rest) {
+        Action.ImportFolder folder = action.folder();
+        asked.text(folder.name()).text(folder.specialUse()).flag(folder.subscribed());
+        asked.number(folder.uidValidity()).number(folder.uidNext()).flag(folder.replace());
+        asked.number(action.pieces().size());
+        for (Action.Piece piece : action.pieces()) {
+            asked.fixed64(piece.stagedId()).number(piece.offset());
+            rest.blob(piece.bytes().bytes());
+        }
+        asked.number(action.messages().size());
+        for (Action.ImportMessage each : action.messages()) {
+            ActionCodec.flags(
+                    asked.number(each.uid()).text(each.key()), each.message().flags());
+            ActionCodec.message(each.message().body(), each.message().stamp(), asked, rest);
+        }
+        Memos.encode(new Action.Remember(action.user(), action.memos()), asked);
+    }
+
+    static Action.Import decode(ByteReader asked, ByteReader rest) {
+        var folder = new Action.ImportFolder(
+                asked.text(), asked.text(), asked.flag(), asked.number(), asked.number(), asked.flag());
+        List<Action.Piece> pieces = new ArrayList<>();
+        for (int left = asked.count(); left > 0; left--) {
+            pieces.add(new Action.Piece(asked.fixed64(), asked.number(), new NewBody.Inline(rest.blob())));
+        }
+        List<Action.ImportMessage> messages = new ArrayList<>();
+        for (int left = asked.count(); left > 0; left--) {
+            messages.add(new Action.ImportMessage(asked.number(), asked.text(), ActionCodec.message(asked, rest)));
+        }
+        Action.Remember ofUser = Memos.decode(asked);
+        return new Action.Import(ofUser.table(), folder, pieces, messages, ofUser.memos());
+    }
+}

@@ -1,0 +1,273 @@
+package org.posthouse.mailstore;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import org.posthouse.mail.Flags;
+
+/// One user's mail at its owner, in bulk, for import, export and restore. Requests are repeated through a failover, and
+/// each change is made exactly once. A refusal is an [IOException] caused by the [StoreException]. Thread-safe.
+public final class UserMail {
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final Owner owner;
+    private final String user;
+    private final String table;
+    private final Duration patience;
+
+    /// The last command of each session that has none under way.
+    private final Queue<CommandId> idle = new ConcurrentLinkedQueue<>();
+
+    /// The way to [TransferRequests#answer].
+    public interface Owner {
+        /// @param again whether the last try failed, so that the owner may be another by now
+        byte[] call(byte[] request, boolean again) throws IOException;
+    }
+
+    /// A mailbox and its counts.
+    public record Folder(
+            long id,
+            String name,
+            String specialUse,
+            boolean subscribed,
+            long uidValidity,
+            long uidNext,
+            long highestModSeq,
+            long messages,
+            long bytes) {}
+
+    /// A message without its bytes.
+    public record Message(long uid, long modSeq, Flags flags, Action.Stamp stamp, long size, long bodyId) {}
+
+    /// Takes messages with their bytes.
+    public interface BodyReader {
+        /// @param body need not be read to its end, nor closed
+        void read(Message message, InputStream body) throws IOException;
+    }
+
+    /// @param user an address, or [Mailbox#SHARED]
+    /// @param storedAs the name under which the store knows the user
+    /// @param patience for how long a request is repeated
+    public UserMail(Owner owner, String user, String storedAs, Duration patience) {
+        this.owner = owner;
+        this.user = user;
+        this.table = ImportActions.table(storedAs);
+        this.patience = patience;
+    }
+
+    /// In a store of this process that knows users by their addresses.
+    public static UserMail local(MailStore store, String user) {
+        return new UserMail(
+                (request, _) -> TransferRequests.answer(store, request), user, user, Duration.ofSeconds(30));
+    }
+
+    /// As actions name the user.
+    public String user() {
+        return user;
+    }
+
+    /// INBOX first, then by name.
+    public List<Folder> folders() throws IOException {
+        List<Folder> all = new ArrayList<>();
+        while (true) {
+            ByteReader in =
+                    ask(request(TransferRequests.FOLDERS).text(user).number(all.isEmpty() ? 0 : all.getLast().id));
+            while (!in.atEnd()) {
+                all.add(new Folder(
+                        in.number(),
+                        in.text(),
+                        in.text(),
+                        in.flag(),
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        in.number()));
+            }
+            if (in.position() < TransferRequests.PAGE_BYTES) {
+                all.sort(Comparator.comparing(each -> each.name.equals(MailboxNames.INBOX) ? "" : each.name));
+                return all;
+            }
+        }
+    }
+
+    /// Also of names that no folder has.
+    public List<String> subscriptions() throws IOException {
+        List<String> all = new ArrayList<>();
+        while (true) {
+            ByteReader in =
+                    ask(request(TransferRequests.SUBSCRIPTIONS).text(user).number(all.size()));
+            while (!in.atEnd()) {
+                all.add(in.text());
+            }
+            if (in.position() < TransferRequests.PAGE_BYTES) {
+                return all;
+            }
+        }
+    }
+
+    /// The next few thousand messages of a folder in UID order; none at its end.
+    public List<Message> messages(long folderId, long afterUid) throws IOException {
+        ByteReader in = ask(request(TransferRequests.MESSAGES).number(folderId).number(afterUid));
+        List<Message> page = new ArrayList<>();
+        while (!in.atEnd()) {
+            page.add(new Message(
+                    in.number(),
+                    in.number(),
+                    ActionCodec.flags(in),
+                    new Action.Stamp(in.signed(), (int) in.signed()),
+                    in.number(),
+                    in.number()));
+        }
+        return page;
+    }
+
+    /// Hands over the bytes of messages in their order, fetched a megabyte at a time.
+    public void read(List<Message> messages, BodyReader reader) throws IOException {
+        int next = 0;
+        while (next < messages.size()) {
+            ByteWriter request = request(TransferRequests.BODIES);
+            messages.subList(next, Math.min(messages.size(), next + 1_000))
+                    .forEach(each -> request.number(each.bodyId).number(0));
+            ByteReader in = ask(request);
+            do {
+                Message message = messages.get(next++);
+                reader.read(message, new BodyStream(message, in.blob()));
+            } while (!in.atEnd());
+        }
+    }
+
+    /// What imports have remembered of this user under keys with a prefix.
+    public SortedMap<String, String> memos(String prefix) throws IOException {
+        TreeMap<String, String> all = new TreeMap<>();
+        memos(prefix, all::put);
+        return all;
+    }
+
+    /// The same one by one, for many.
+    public void memos(String prefix, BiConsumer<String, String> each) throws IOException {
+        String from = prefix;
+        while (true) {
+            ByteReader in =
+                    ask(request(TransferRequests.MEMOS).text(table).text(prefix).text(from));
+            int count = 0;
+            for (; !in.atEnd(); count++) {
+                String key = in.text();
+                each.accept(key, in.text());
+                from = key + '\0';
+            }
+            if (count < TransferRequests.PAGE_ITEMS && in.position() < TransferRequests.PAGE_BYTES) {
+                return;
+            }
+        }
+    }
+
+    /// Changes memos in one commit; `""` removes one.
+    public void remember(Map<String, String> memos) throws IOException {
+        execute(new Action.Remember(table, new TreeMap<>(memos)));
+    }
+
+    /// Begins to write into a folder.
+    public FolderWriter writer(Action.ImportFolder folder) {
+        return new FolderWriter(this, folder);
+    }
+
+    /// Carries out any action, once.
+    @SuppressWarnings("unchecked")
+    // Justification: apply answers each action with its own result type; Answer.decode cannot say so.
+    public <R> R execute(Action<R> action) throws IOException {
+        CommandId last = Objects.requireNonNullElseGet(idle.poll(), () -> new CommandId(UUID.randomUUID(), 0, 0));
+        CommandId id = new CommandId(last.session(), last.number() + 1, last.number());
+        ActionCodec.Encoded encoded = ActionCodec.encode(action);
+        ByteWriter request = request(TransferRequests.EXECUTE);
+        request.fixed64(id.session().getMostSignificantBits())
+                .fixed64(id.session().getLeastSignificantBits());
+        request.number(id.number()).number(id.forwarded()).blob(encoded.asked()).raw(encoded.rest());
+        R result = (R) Answer.decode(ask(request).blob());
+        idle.add(id);
+        return result;
+    }
+
+    private static ByteWriter request(int kind) {
+        return new ByteWriter().octet(kind);
+    }
+
+    private ByteReader ask(ByteWriter written) throws IOException {
+        byte[] request = written.done();
+        long begun = System.nanoTime();
+        for (boolean again = false; true; again = true) {
+            Exception failure;
+            try {
+                ByteReader in = new ByteReader(owner.call(request, again));
+                if (in.flag()) {
+                    return in;
+                }
+                failure = new StoreException(StoreException.Kind.valueOf(in.text()), in.text());
+            } catch (IOException e) {
+                failure = e;
+            }
+            if (!passing(failure)
+                    || System.nanoTime() - begun >= patience.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                throw new IOException(failure.getMessage(), failure);
+            }
+            if (again) {
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    private static boolean passing(Exception failure) {
+        return !(failure instanceof StoreException refusal)
+                || EnumSet.of(StoreException.Kind.NOT_OPEN, StoreException.Kind.UNKNOWN, StoreException.Kind.OVERLOADED)
+                        .contains(refusal.kind());
+    }
+
+    /// A body whose beginning is here.
+    private final class BodyStream extends InputStream {
+        private final Message message;
+        private ByteArrayInputStream piece;
+        private long fetched;
+
+        BodyStream(Message message, byte[] first) {
+            this.message = message;
+            piece = new ByteArrayInputStream(first);
+            fetched = first.length;
+        }
+
+        private InputStream piece() throws IOException {
+            if (piece.available() == 0 && fetched < message.size) {
+                piece = new ByteArrayInputStream(ask(request(TransferRequests.BODIES)
+                                .number(message.bodyId)
+                                .number(fetched))
+                        .blob());
+                fetched += piece.available();
+            }
+            return piece;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return piece().read();
+        }
+
+        @Override
+        public int read(byte[] into, int at, int length) throws IOException {
+            return length == 0 ? 0 : piece().read(into, at, length);
+        }
+    }
+}

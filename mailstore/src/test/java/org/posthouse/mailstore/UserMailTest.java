@@ -1,0 +1,107 @@
+package org.posthouse.mailstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.posthouse.mailstore.StoreFixture.USER;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.Action.ImportFolder;
+
+class UserMailTest {
+    private static final Action.Stamp THEN = new Action.Stamp(1_000_000, -300);
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void everyAnswerLostOnceAndEachMessageIsThereOnce() throws IOException {
+        try (StoreFixture at = new StoreFixture(folder)) {
+            UserMail mail = new UserMail(
+                    (request, again) -> {
+                        byte[] answer = TransferRequests.answer(at.store, request);
+                        if (!again) {
+                            throw new IOException("the owner died");
+                        }
+                        return answer;
+                    },
+                    USER,
+                    USER,
+                    Duration.ofMinutes(1));
+            Flags flags = Flags.ofNames(List.of("\\Seen", "$Work"));
+            List<byte[]> bodies =
+                    Stream.of(10, 0, 256 << 10, 2_500_000, 99).map(byte[]::new).toList();
+            bodies.forEach(new Random(1)::nextBytes);
+            long id;
+            try (FolderWriter writer = mail.writer(
+                    ImportFolder.named("A/B").use("\\Sent").subscribe().uids(77, 9_000))) {
+                for (int i = 0; i < bodies.size(); i++) {
+                    writer.add(5 + 300L * i, "", flags, THEN, new ByteArrayInputStream(bodies.get(i)));
+                }
+                id = writer.finish();
+            }
+            assertThat(mail.folders()).extracting(UserMail.Folder::name).containsExactly("INBOX", "A", "A/B");
+            assertThat(mail.folders().getLast())
+                    .extracting("specialUse", "uidValidity", "uidNext")
+                    .containsExactly("\\Sent", 77L, 9_000L);
+            assertThat(mail.subscriptions()).containsExactly("A/B");
+            List<UserMail.Message> messages = mail.messages(id, 0);
+            assertThat(messages)
+                    .allMatch(each -> each.flags().equals(flags) && each.stamp().equals(THEN))
+                    .extracting(UserMail.Message::uid)
+                    .containsExactly(5L, 305L, 605L, 905L, 1205L);
+            List<byte[]> read = new ArrayList<>();
+            mail.read(messages, (_, body) -> read.add(body.readAllBytes()));
+            assertThat(read).containsExactlyElementsOf(bodies);
+        }
+    }
+
+    @Test
+    void keysMakeARepeatDoNothingAndGoWithTheUser() throws IOException {
+        try (StoreFixture at = new StoreFixture(folder)) {
+            UserMail mail = UserMail.local(at.store, USER);
+            for (int count : new int[] {10, 5_010}) {
+                try (FolderWriter writer = mail.writer(ImportFolder.named("inbox"))) {
+                    for (int i = 1; i <= count; i++) {
+                        writer.add(0, "k/" + i, Flags.NONE, THEN, new ByteArrayInputStream(new byte[1]));
+                    }
+                    writer.finish();
+                    assertThat(writer.skipped()).isEqualTo(count == 10 ? 0 : 10);
+                }
+            }
+            assertThat(mail.memos("k/")).hasSize(5_010).containsEntry("k/11", "11");
+            assertThat(mail.messages(at.inbox().id(), 5_000)).hasSize(10);
+            assertThat(mail.messages(at.inbox().id(), 5_010)).isEmpty();
+            at.run(new Action.DropUser(USER));
+            assertThat(mail.memos("")).isEmpty();
+        }
+    }
+
+    @Test
+    void aReplacedFolderIsEmptyAndKeepsItsChildren() throws IOException {
+        try (StoreFixture at = new StoreFixture(folder)) {
+            at.deliver("old");
+            at.create("INBOX/Below");
+            long before = at.inbox().uidValidity();
+            UserMail mail = UserMail.local(at.store, USER);
+            mail.writer(ImportFolder.named("INBOX").replacing()).finish();
+            assertThat(at.inbox().uidValidity()).isGreaterThan(before);
+            assertThat(mail.folders()).extracting(UserMail.Folder::messages).containsExactly(0L, 0L);
+            assertThat(at.store.usage(USER).bytes()).isZero();
+            assertThat(at.store.view(at.inbox().id()).uidNext()).isEqualTo(1);
+            mail.writer(ImportFolder.named("INBOX").uids(0, 50)).finish();
+            assertThat(at.store.view(at.inbox().id()).uidNext()).isEqualTo(50);
+            assertThatThrownBy(() -> mail.writer(ImportFolder.named("a//b")).finish())
+                    .hasMessageContaining("must not be empty");
+        }
+    }
+}
