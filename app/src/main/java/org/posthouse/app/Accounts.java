@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Command.AddUser;
 import org.posthouse.cluster.Command.AddUsers;
 import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.cluster.UserImportCommand;
 import org.posthouse.directory.Addresses;
 import org.posthouse.directory.ScramCredential;
 import org.posthouse.directory.StoredPassword;
@@ -96,6 +98,23 @@ final class Accounts {
         RANDOM.nextBytes(salt);
         return StoredPassword.of(password, salt, ScramCredential.saltOf(cluster, user))
                 .text();
+    }
+
+    /// Has the commands of an import carried out, in their order.
+    static void submit(ClusterControl control, List<Command> commands) throws IOException {
+        boolean batches = control.image().featureLevel() >= UserImportCommand.LEVEL;
+        int atOnce = batches ? USERS_AT_ONCE : 1;
+        for (int from = 0; from < commands.size(); from += atOnce) {
+            List<Command> some = commands.subList(from, Math.min(commands.size(), from + atOnce));
+            try {
+                var _ = control.submit(batches ? new UserImportCommand.ChangeDirectory(some) : some.getFirst());
+            } catch (IOException e) {
+                throw new IOException(
+                        "stopped after " + from + " of " + commands.size()
+                                + " changes; 'posthouse user import' makes the rest: " + e.getMessage(),
+                        e);
+            }
+        }
     }
 
     /// Adds many users by a few commands.

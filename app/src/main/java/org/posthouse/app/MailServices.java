@@ -25,7 +25,6 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.FirstPlan.PlannedResource;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
-import org.posthouse.cluster.LoginOffer;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.ResourceTypeFacts.Property;
@@ -141,7 +140,7 @@ final class MailServices {
         this.scanners = scanners;
         this.outgoing = outgoing;
         this.access = access;
-        this.sasl = access.sasl(() -> LoginOffer.of(image.get()));
+        this.sasl = access.sasl(new CurrentOffer(image));
         this.throttle = new LoginThrottle(access.logins(), System::nanoTime);
         this.texts = texts;
         this.incoming = incoming;

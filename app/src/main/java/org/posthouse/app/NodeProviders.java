@@ -21,6 +21,7 @@ import org.posthouse.cluster.Providers;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.RestrictedRole;
 import org.posthouse.directory.ExternalPasswords;
+import org.posthouse.directory.ImportedPasswords;
 import org.posthouse.directory.LdapPasswords;
 import org.posthouse.directory.LdapSync;
 import org.posthouse.directory.OidcKeys;
@@ -54,6 +55,7 @@ final class NodeProviders implements ProviderCluster, LinkService {
     private final Secrets secrets;
     private final LdapSync sync;
     private final LdapPasswords passwords;
+    private final ImportedPasswords imported;
     private final OidcTokens tokens;
 
     /// Settings to try, or with neither a sync.
@@ -73,11 +75,13 @@ final class NodeProviders implements ProviderCluster, LinkService {
         this.secrets = secrets;
         sync = new LdapSync(this, InstantSource.system(), TIMEOUT);
         passwords = new LdapPasswords(this, hashes, InstantSource.system(), LOGIN_TIMEOUT);
+        imported = new ImportedPasswords(
+                hashes, () -> image().id(), renewal -> agent.join().submit(renewal, LOGIN_TIMEOUT));
         tokens = new OidcTokens(this, ownTokens, InstantSource.system(), TIMEOUT);
     }
 
     ExternalPasswords passwords() {
-        return passwords;
+        return (user, password) -> (user.ldap().isPresent() ? passwords : imported).verify(user, password);
     }
 
     TokenVerifier tokens() {

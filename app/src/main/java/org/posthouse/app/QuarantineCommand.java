@@ -73,6 +73,7 @@ final class QuarantineCommand extends OperatorCommand {
             @Mixin JsonOption json,
             @Mixin Which which,
             @Mixin Max max,
+            @Option(names = "--csv", description = "Print CSV.") boolean csv,
             @Option(names = "--all", description = "Include released messages.") boolean all)
             throws IOException {
         try (QuarantineClient client = new QuarantineClient(dir, this::tell)) {
@@ -80,6 +81,12 @@ final class QuarantineCommand extends OperatorCommand {
                     which.server(),
                     new QuarantineRequest.Messages(which.filter(client), all, max.value()),
                     max.value());
+            if (csv && !json.wanted()) {
+                if (found.size() >= max.value()) {
+                    tell("There may be more: --max.");
+                }
+                return say(QuarantineText.csv(found));
+            }
             return json.wanted()
                     ? sayJson(found)
                     : say(found.isEmpty() ? "No messages." : QuarantineText.table(found, max.value(), false));

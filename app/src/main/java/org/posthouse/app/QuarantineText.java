@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.quarantine.QuarantineReport;
+import org.posthouse.wire.Csv;
 
 /// Quarantine and incidents for a terminal.
 final class QuarantineText {
@@ -51,6 +52,35 @@ final class QuarantineText {
             }
         }
         return table + (found.size() < max ? "" : "\nThere may be more: --max.\n");
+    }
+
+    static String csv(List<Listed> found) {
+        StringBuilder csv = new StringBuilder(Csv.BOM)
+                .append(Csv.row(
+                        "id",
+                        "time",
+                        "kind",
+                        "action",
+                        "sender",
+                        "from",
+                        "recipients",
+                        "released",
+                        "subject",
+                        "reason"));
+        for (Listed each : found) {
+            csv.append(Csv.row(
+                    each.id(),
+                    Instant.ofEpochSecond(each.seconds()).toString(),
+                    each.kind(),
+                    each.action(),
+                    each.sender(),
+                    each.from(),
+                    String.join(" ", each.recipients()),
+                    String.join(" ", each.released()),
+                    each.subject(),
+                    each.reason()));
+        }
+        return csv.toString();
     }
 
     static String details(Listed message) {

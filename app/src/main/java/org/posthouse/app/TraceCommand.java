@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.directory.Addresses;
+import org.posthouse.wire.Csv;
 import org.posthouse.wire.Opening;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,6 +59,9 @@ final class TraceCommand implements Callable<Integer> {
             description = "Show this many of the newest messages (default: ${DEFAULT-VALUE}).")
     private int max;
 
+    @Option(names = "--csv", description = "Print CSV, a row for each step.")
+    private boolean csv;
+
     @Parameters(
             paramLabel = "ID|ADDRESS",
             description = "An id from Received or the queue, or a prefix of one; a sender or recipient; or @DOMAIN.")
@@ -89,6 +93,12 @@ final class TraceCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         if (json.wanted()) {
             out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(messages));
+        } else if (csv) {
+            out.print(Csv.BOM + Csv.row("id", "time", "where", "event", "sender", "recipients", "text"));
+            messages.stream()
+                    .flatMap(message -> message.steps().stream())
+                    .map(TraceCommand::row)
+                    .forEach(out::print);
         } else if (messages.isEmpty()) {
             out.println("Nothing is known of " + typed + ": no such mail came to the door, or too long ago.");
         } else {
@@ -150,6 +160,17 @@ final class TraceCommand implements Callable<Integer> {
                         .steps()
                         .add(step));
         return List.copyOf(all.values());
+    }
+
+    private static String row(TraceLine step) {
+        return Csv.row(
+                step.id(),
+                Instant.ofEpochMilli(step.millis()).toString(),
+                step.where(),
+                step.event(),
+                step.sender(),
+                String.join(" ", step.recipients()),
+                step.text());
     }
 
     private static String told(Message message) {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.posthouse.cluster.AccessCommand;
 import org.posthouse.cluster.AddressingCommand.SetHourlyLimit;
 import org.posthouse.cluster.Command.AddUser;
@@ -28,6 +27,7 @@ import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.Removed;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.pop3.UidlImport;
+import org.posthouse.wire.LogText;
 import org.posthouse.wire.TextFile;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -36,12 +36,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `posthouse user`: the users of the built-in directory.
-@Command(name = "user", mixinStandardHelpOptions = true, description = "Add, list, change and remove users.")
+@Command(
+        name = "user",
+        subcommands = {ImportUsersCommand.class, ExportUsersCommand.class},
+        mixinStandardHelpOptions = true,
+        description = "Add, list, change and remove users.")
 final class UserCommand extends OperatorCommand {
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneId.systemDefault());
-
-    private static final int LINES_NAMED = 10;
 
     /// A password, and where it comes from.
     static final class Password {
@@ -68,7 +70,7 @@ final class UserCommand extends OperatorCommand {
                             names = "--from",
                             paramLabel = "FILE",
                             description = "A CSV file with the columns address and password, and optionally quota and"
-                                    + " virtual-server.")
+                                    + " virtual-server; see also 'user import'.")
                     Optional<Path> from,
             @Option(
                             names = "--virtual-server",
@@ -101,31 +103,22 @@ final class UserCommand extends OperatorCommand {
 
     private int add(ClusterControl control, Path from, Optional<String> virtualServer, ByteSize quota, boolean quiet)
             throws IOException {
-        UserTable.Table table = UserTable.read(from);
-        UserImport users = new UserImport(control.image(), table.rows(), virtualServer, quota);
+        UserTable.Table table = UserFile.read(from);
+        UserImport users = new UserImport(
+                control.image(),
+                table.rows(),
+                new UserImport.Options(virtualServer, quota, Optional.empty(), UserImport.Existing.REFUSED));
         if (!users.bad().isEmpty()) {
             throw new IOException("no user was added, because of " + from + ":\n  " + String.join("\n  ", users.bad()));
         }
-        if (!table.unread().isEmpty()) {
-            tell("Columns that are not read: " + String.join(", ", table.unread()) + ".");
-        }
+        table.warnings().stream().map(LogText::escaped).forEach(this::tell);
         if (!users.weak().isEmpty() && !quiet) {
-            String lines = users.weak().stream()
-                    .limit(LINES_NAMED)
-                    .map(String::valueOf)
-                    .collect(Collectors.joining(", "));
-            tell("posthouse: " + users.weak().size() + " passwords are taken, but easily guessed: lines " + lines
-                    + (users.weak().size() > LINES_NAMED ? " and more" : ""));
+            tell("posthouse: " + users.weak().size() + " passwords are taken, but easily guessed: "
+                    + UserTable.lineNumbers(users.weak()));
         }
         tell("Hashing " + table.rows().size() + " passwords ...");
-        List<AddUser> hashed;
-        try {
-            hashed = users.hashed();
-        } catch (IllegalArgumentException e) {
-            throw new IOException("no user was added: " + e.getMessage(), e);
-        }
-        Accounts.add(control, hashed);
-        return say(hashed.size() + " users added.");
+        Accounts.submit(control, users.hashed());
+        return say(table.rows().size() + " users added.");
     }
 
     @Command(
@@ -308,6 +301,7 @@ final class UserCommand extends OperatorCommand {
                     user.virtualServer(),
                     new ByteSize(user.quotaBytes()).toString(),
                     (user.enabled() ? "enabled" : "disabled")
+                            + (user.hasImportedHash() ? ", imported hash" : "")
                             + ldapState(user)
                                     .map(state -> ", " + state + " in LDAP")
                                     .orElse(""));
@@ -321,6 +315,9 @@ final class UserCommand extends OperatorCommand {
         fields.put("virtualServer", user.virtualServer());
         fields.put("quotaBytes", user.quotaBytes());
         fields.put("enabled", user.enabled());
+        if (user.hasImportedHash()) {
+            fields.put("importedHash", true);
+        }
         ldapState(user).ifPresent(state -> fields.put("ldap", state));
         return fields;
     }

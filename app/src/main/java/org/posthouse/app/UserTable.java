@@ -1,15 +1,13 @@
 package org.posthouse.app;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.posthouse.mail.Charsets;
-import org.posthouse.wire.TextFile;
+import java.util.stream.Collectors;
+import org.posthouse.wire.Csv;
 
 /// A table of users as people save it from a spreadsheet or another server: with commas, semicolons or tabs, in any
 /// usual encoding, with a title above the row that names the columns, and with empty rows.
@@ -19,8 +17,16 @@ final class UserTable {
         ADDRESS,
         PASSWORD,
         QUOTA,
-        VIRTUAL_SERVER
+        VIRTUAL_SERVER,
+        PASSWORD_HASH,
+        ENABLED,
+        ALIASES,
+        FORWARD,
+        /// Of an alias; only in Postfix's tables.
+        TARGETS
     }
+
+    private static final int LINES_NAMED = 10;
 
     private static final Map<String, Column> HEADINGS = Map.ofEntries(
             Map.entry("address", Column.ADDRESS),
@@ -37,22 +43,40 @@ final class UserTable {
             Map.entry("initialpassword", Column.PASSWORD),
             Map.entry("quota", Column.QUOTA),
             Map.entry("quotabytes", Column.QUOTA),
+            Map.entry("passwordhash", Column.PASSWORD_HASH),
+            Map.entry("hash", Column.PASSWORD_HASH),
+            Map.entry("quotakb", Column.QUOTA),
+            Map.entry("quotamb", Column.QUOTA),
+            Map.entry("quotagb", Column.QUOTA),
+            Map.entry("enabled", Column.ENABLED),
+            Map.entry("active", Column.ENABLED),
+            Map.entry("aliases", Column.ALIASES),
+            Map.entry("alias", Column.ALIASES),
+            Map.entry("forward", Column.FORWARD),
+            Map.entry("forwardto", Column.FORWARD),
             Map.entry("virtualserver", Column.VIRTUAL_SERVER),
             Map.entry("server", Column.VIRTUAL_SERVER));
 
     /// One user.
     ///
     /// @param line on which the row begins, from 1
-    /// @param cells without those that are empty
-    record Row(int line, Map<Column, String> cells) {
+    /// @param error why the row cannot be read; `""` if it can
+    record Row(int line, Map<Column, String> cells, String error) {
+        static Row wrong(int line, String error) {
+            return new Row(line, Map.of(), error);
+        }
+
+        boolean has(Column column) {
+            return !cell(column).isEmpty();
+        }
+
         String cell(Column column) {
             return cells.getOrDefault(column, "");
         }
     }
 
-    /// @param rows of users
-    /// @param unread headings of columns that are not read
-    record Table(List<Row> rows, List<String> unread) {}
+    /// @param warnings sentences about what is not read
+    record Table(String format, List<Row> rows, List<String> warnings) {}
 
     private record Line(int number, List<String> cells) {
         boolean blank() {
@@ -62,37 +86,42 @@ final class UserTable {
 
     private UserTable() {}
 
-    /// @throws IOException if it cannot be read, or is no such table; the message says why
-    static Table read(Path file) throws IOException {
-        String text = new String(TextFile.utf8(Files.readAllBytes(file)), Charsets.UNSAID);
-        try {
-            return parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": " + e.getMessage(), e);
-        }
+    /// Names the first few.
+    static String lineNumbers(Collection<Integer> lines) {
+        return (lines.size() == 1 ? "line " : "lines ")
+                + lines.stream().limit(LINES_NAMED).map(String::valueOf).collect(Collectors.joining(", "))
+                + (lines.size() > LINES_NAMED ? " and " + (lines.size() - LINES_NAMED) + " more" : "");
     }
 
     /// @throws IllegalArgumentException if it is no such table
     static Table parse(String text) {
-        for (char separator : new char[] {',', ';', '\t'}) {
-            List<Line> lines = lines(text, separator);
-            for (int i = 0; i < lines.size(); i++) {
-                Map<Column, Integer> columns = columns(lines.get(i));
-                if (columns.containsKey(Column.ADDRESS) && columns.containsKey(Column.PASSWORD)) {
-                    return table(lines.subList(i, lines.size()), columns);
+        String why = "no row names the columns; above the users there must be one like 'address,password,quota', with"
+                + " the address and at least one other";
+        for (char separator : new char[] {',', ';', '\t', '|'}) {
+            try {
+                List<Line> lines = lines(text, separator);
+                for (int i = 0; i < lines.size(); i++) {
+                    Map<Column, Integer> columns = columns(lines.get(i));
+                    if (columns.containsKey(Column.ADDRESS) && columns.size() > 1) {
+                        return table(lines.subList(i, lines.size()), columns);
+                    }
                 }
+            } catch (IllegalArgumentException e) {
+                why = e.getMessage(); // perhaps only with this separator
             }
         }
-        throw new IllegalArgumentException("no row names the columns; above the users there must be one like"
-                + " 'address,password,quota', the quota may be left out");
+        throw new IllegalArgumentException(why);
+    }
+
+    /// Headings count in any letter case, with or without what stands between words.
+    private static String letters(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
     }
 
     private static Map<Column, Integer> columns(Line heading) {
         Map<Column, Integer> columns = new EnumMap<>(Column.class);
         for (int i = 0; i < heading.cells().size(); i++) {
-            // In any letter case, with or without what stands between words.
-            Column column =
-                    HEADINGS.get(heading.cells().get(i).toLowerCase(Locale.ROOT).replaceAll("\\P{L}", ""));
+            Column column = HEADINGS.get(letters(heading.cells().get(i)));
             if (column != null) {
                 columns.putIfAbsent(column, i);
             }
@@ -110,17 +139,35 @@ final class UserTable {
         }
         List<Row> rows = new ArrayList<>();
         for (Line line : lines.subList(1, lines.size())) {
-            if (!line.blank()) {
+            if (line.cells().stream().skip(headings.size()).anyMatch(cell -> !cell.isEmpty())) {
+                rows.add(Row.wrong(line.number(), "more cells than headings; put a cell with the separator in quotes"));
+            } else if (!line.blank() && !line.cells().equals(headings)) {
                 Map<Column, String> cells = new EnumMap<>(Column.class);
                 columns.forEach((column, at) -> {
                     if (at < line.cells().size() && !line.cells().get(at).isEmpty()) {
-                        cells.put(column, line.cells().get(at));
+                        cells.put(
+                                column,
+                                value(column, headings.get(at), line.cells().get(at)));
                     }
                 });
-                rows.add(new Row(line.number(), cells));
+                rows.add(new Row(line.number(), cells, ""));
             }
         }
-        return new Table(rows, unread);
+        return new Table(
+                "CSV",
+                rows,
+                unread.isEmpty()
+                        ? List.of()
+                        : List.of("Columns that are not read: " + String.join(", ", unread) + "."));
+    }
+
+    private static String value(Column column, String heading, String cell) {
+        if (column == Column.PASSWORD || column == Column.PASSWORD_HASH) {
+            return cell;
+        }
+        String text = Csv.unguarded(cell).replace('\u00a0', ' ').strip();
+        boolean unitInHeading = column == Column.QUOTA && text.matches("[\\d.,]+");
+        return unitInHeading ? text + letters(heading).substring("quota".length()) : text;
     }
 
     /// RFC 4180, with any separator and any line end. Blanks around a cell count only within quotes.

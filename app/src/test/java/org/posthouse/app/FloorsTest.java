@@ -71,7 +71,7 @@ public class FloorsTest {
             Map.entry("com.unboundid", List.of("directory")),
             Map.entry("org.shredzone", List.of("certificates")),
             Map.entry("org.apache.tika", List.of("scan")),
-            Map.entry("org.apache.commons", List.of("scan")),
+            Map.entry("org.apache.commons", List.of("directory", "scan", "migration")),
             Map.entry("io.helidon", List.of("admin", "console")),
             Map.entry("gg.jte", List.of("console")),
             Map.entry("org.tukaani", List.of("scan")),

@@ -37,7 +37,7 @@ class UserTableTest {
         String text = (mark == null ? "" : mark) + above + "\r\n\r\n" + row + "\r\n;;\r\n".replace(";", "");
         Path file = folder.resolve("users.csv");
         Files.write(file, text.replace("\\n", "\n").replace("\\t", "\t").getBytes(Charset.forName(encoding)));
-        List<Row> rows = UserTable.read(file).rows();
+        List<Row> rows = UserFile.read(file).rows();
         assertThat(rows).singleElement().satisfies(read -> {
             assertThat(read.cell(Column.ADDRESS)).isEqualTo("ann@example.org");
             assertThat(read.cell(Column.PASSWORD)).isEqualTo("grün");
@@ -49,7 +49,7 @@ class UserTableTest {
         UserTable.Table table = UserTable.parse("address,password,note\na@b.c,\" a \"\"b\"\", c\n\",x\nd@b.c,y\n");
         assertThat(table.rows().getFirst().cell(Column.PASSWORD)).isEqualTo(" a \"b\", c\n");
         assertThat(table.rows().getLast().line()).isEqualTo(4);
-        assertThat(table.unread()).containsExactly("note");
+        assertThat(table.warnings()).containsExactly("Columns that are not read: note.");
     }
 
     @ParameterizedTest
@@ -64,7 +64,12 @@ class UserTableTest {
                 .hasMessageContaining(why);
     }
 
-    private static ClusterImage image(String... domains) {
+    private static UserImport.Options adding(String quota) {
+        return new UserImport.Options(
+                Optional.empty(), ByteSize.parse(quota), Optional.empty(), UserImport.Existing.REFUSED);
+    }
+
+    static ClusterImage image(String... domains) {
         return new FirstPlan(
                         "00c0ffee",
                         "test",
@@ -91,7 +96,7 @@ class UserTableTest {
                 eve,long enough,,vs7
                 fred,x
                 """);
-        UserImport users = new UserImport(image("example.org"), table.rows(), Optional.empty(), new ByteSize(0));
+        UserImport users = new UserImport(image("example.org"), table.rows(), adding("none"));
         assertThat(users.bad())
                 .satisfiesExactly(
                         one -> assertThat(one).startsWith("line 3: no domain elsewhere.org here"),
@@ -107,8 +112,8 @@ class UserTableTest {
     void passwordsAreHashedEachForItsUser() {
         List<Row> rows = UserTable.parse("address,password\nann,first one\nbob,second one")
                 .rows();
-        List<AddUser> users =
-                new UserImport(image("example.org"), rows, Optional.empty(), ByteSize.parse("1GB")).hashed();
+        List<AddUser> users = new UserImport(image("example.org"), rows, adding("1GB"))
+                .hashed().stream().map(AddUser.class::cast).toList();
         assertThat(users).extracting(AddUser::address).containsExactly("ann@example.org", "bob@example.org");
         assertThat(users).extracting(AddUser::quotaBytes).containsOnly(1L << 30);
         assertThat(users)

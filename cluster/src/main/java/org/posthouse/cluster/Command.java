@@ -18,6 +18,7 @@ public sealed interface Command {
                     MailFlowCommand,
                     ProviderCommand,
                     PublicAddressCommand,
+                    UserImportCommand,
                     ScanCommand,
                     UpdateRegistry {
         /// As [Command#origin].

@@ -160,6 +160,11 @@ public record DirectoryImage(
                     : new User(address, passwordHash, virtualServer, now, quotaBytes, storeName, signedOut, ldap);
         }
 
+        /// Whether the password's hash is still that of another server, `{SCHEME}...`, and so has no SCRAM keys.
+        public boolean hasImportedHash() {
+            return passwordHash.startsWith("{");
+        }
+
         /// Whether the user comes from LDAP, and is still found there.
         public boolean inLdap() {
             return ldap.isPresent() && ldap.get().state() != LdapEntry.State.MISSING;

@@ -3,7 +3,7 @@ package org.posthouse.cluster;
 /// Which log-in mechanisms the cluster has clients offered: all that front ends learn of [Providers].
 ///
 /// @param version of the image that says so
-/// @param scram not with LDAP: a bind needs the password, and clients that are offered SCRAM do not fall back
+/// @param scram not with LDAP or imported hashes: they need the password, and clients offered SCRAM do not fall back
 /// @param discovery as [OidcProvider#discovery]
 public record LoginOffer(long version, boolean scram, boolean tokens, String discovery) {
     /// Begins its line on the stream of routes, and asks for it in the opening. No virtual server has such a name.
@@ -12,12 +12,14 @@ public record LoginOffer(long version, boolean scram, boolean tokens, String dis
     /// Without providers.
     public static final LoginOffer STANDARD = new LoginOffer(0, true, false, "");
 
-    /// What an image says.
+    /// What an image says; looks at every user.
     public static LoginOffer of(ClusterImage image) {
         Providers providers = image.directory().providers();
         return new LoginOffer(
                 image.version(),
-                providers.ldap().isEmpty(),
+                providers.ldap().isEmpty()
+                        && image.directory().users().values().stream()
+                                .noneMatch(user -> user.enabled() && user.hasImportedHash()),
                 providers.oidc().isPresent(),
                 providers.oidc().map(OidcProvider::discovery).orElse(""));
     }

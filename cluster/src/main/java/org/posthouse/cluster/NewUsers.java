@@ -64,6 +64,10 @@ final class NewUsers {
         return best;
     }
 
+    DirectoryImage.User last() {
+        return added.getLast();
+    }
+
     List<DirectoryImage.User> added() {
         return List.copyOf(added);
     }

@@ -258,7 +258,7 @@ public final class Directory {
     }
 
     private LogIn accept(User user, Secret secret) throws IOException {
-        if (user.ldap().isPresent()) {
+        if (user.ldap().isPresent() || user.hasImportedHash()) {
             Optional<User> verified = secret instanceof Secret.Password(String password)
                     ? external.verify(user, password)
                     : Optional.empty();

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.posthouse.wire.Computing;
+import org.posthouse.wire.ScramSalt;
 
 /// Checks passwords without letting the check become the bottleneck: few are computed at a time, for each takes tens
 /// of milliseconds of a core, by threads of their own, and a password that was right is recognised by an HMAC under a
@@ -144,6 +146,14 @@ public final class PasswordVerifier {
         String hash = inTurn(() -> PasswordHash.hash(password.getBytes(StandardCharsets.UTF_8), salt));
         remember(fingerprint(StoredPassword.parse(hash), password));
         return hash;
+    }
+
+    /// The same with SCRAM's keys, of a prepared password.
+    StoredPassword stored(String password, ScramSalt scramSalt) {
+        var stored =
+                new StoredPassword(hash(password), Optional.of(inTurn(() -> ScramCredential.of(password, scramSalt))));
+        remember(fingerprint(stored, password));
+        return stored;
     }
 
     private boolean compute(StoredPassword stored, String password) {

@@ -9,7 +9,7 @@ import org.posthouse.wire.ScramSalt;
 /// credential for those who prove it. As text, with a space between: `$argon2id$... SCRAM-SHA-256$...`. A password that
 /// was set before there was SCRAM has the hash alone, and its user logs in by sending it.
 ///
-/// @param hash of [PasswordHash]
+/// @param hash of [PasswordHash], or an [ImportedHash]
 public record StoredPassword(String hash, Optional<ScramCredential> scram) {
 
     /// Of a password, after SASLprep.
@@ -17,21 +17,35 @@ public record StoredPassword(String hash, Optional<ScramCredential> scram) {
     /// @param salt 16 random bytes for the hash
     /// @throws IllegalArgumentException if the password is empty, or holds what SASLprep prohibits
     public static StoredPassword of(String password, byte[] salt, ScramSalt scramSalt) {
-        String prepared = SaslPrep.prepare(password)
+        String prepared = prepare(password);
+        String hash = PasswordHash.hash(prepared.getBytes(StandardCharsets.UTF_8), salt);
+        return new StoredPassword(hash, Optional.of(ScramCredential.of(prepared, scramSalt)));
+    }
+
+    /// A password after SASLprep.
+    ///
+    /// @throws IllegalArgumentException as [#of]
+    public static String prepare(String password) {
+        return SaslPrep.prepare(password)
                 .filter(text -> !text.isEmpty())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "a password has at least one character, and none that cannot be typed (RFC 4013)"));
-        String hash = PasswordHash.hash(prepared.getBytes(StandardCharsets.UTF_8), salt);
-        return new StoredPassword(hash, Optional.of(ScramCredential.of(prepared, scramSalt)));
+    }
+
+    /// Whether it is an [ImportedHash].
+    public boolean imported() {
+        return hash.startsWith("{");
     }
 
     /// Whether this is made of a prepared password. Where there are SCRAM's keys these say so: in a third of the
     /// time, and without the 19 MiB that a hash takes, which are garbage then, for each of a thousand who log in at
     /// once. That is as safe: whoever steals one has the other.
-    boolean fits(String prepared) {
+    public boolean fits(String prepared) {
         return !prepared.isEmpty()
                 && scram.map(keys -> keys.fits(prepared))
-                        .orElseGet(() -> PasswordHash.verify(hash, prepared.getBytes(StandardCharsets.UTF_8)));
+                        .orElseGet(() -> imported()
+                                ? ImportedHash.verify(hash, prepared)
+                                : PasswordHash.verify(hash, prepared.getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Reads the text form. What is no such text is a hash that no password fits.

@@ -17,7 +17,7 @@ public final class Redaction {
     private static final List<Pattern> WHOLE = List.of(
             Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----[\\s\\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|\\z)"),
             Pattern.compile("\\$(?:argon2(?:id|i|d)|2[aby]|[156]|scrypt|pbkdf2[^$]*)\\$[^\\s\"']+"),
-            Pattern.compile("\\{[A-Z][A-Z0-9-]{2,20}\\}[^\\s\"']{6,}"),
+            Pattern.compile("\\{[A-Z][A-Z0-9.-]{2,20}\\}[^\\s\"']{6,}"),
             Pattern.compile("SCRAM-SHA-\\d+\\$[^\\s\"']+"),
             Pattern.compile("(?m)^[A-Za-z0-9+/]{60,}={0,2}$"), // a line of a key, whose beginning is elsewhere
             Pattern.compile("eyJ[\\w-]{5,}\\.[\\w-]+\\.[\\w-]+"));
