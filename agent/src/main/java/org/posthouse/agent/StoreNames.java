@@ -185,7 +185,7 @@ final class StoreNames {
             case Action.Welcome a -> new Action.Welcome(storedSurely(a.user()), a.uses());
             case Action.Heard _, Action.StoreFlags _, Action.Copy _, Action.Move _, Action.Expunge _ -> action;
             case Action.ClaimRecent _, Action.Remember _, Action.Remove _, Action.Forget _ -> action;
-            case Action.DropUser _, Action.HandOver _ -> action; // are in the store's names
+            case Action.DropUser _, Action.HandOver _, Action.Restore _ -> action; // are in the store's names
         };
     }
 

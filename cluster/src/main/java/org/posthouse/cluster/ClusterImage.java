@@ -269,7 +269,7 @@ public record ClusterImage(
                     case Event.Answered e -> answered(new Answer(e.request(), e.reply()));
                 };
         long shown = event instanceof Event.Recovered ? newVersion + ClusterRecovery.VERSION_LEAP : newVersion;
-        return changed.told(GroupNames.of(this).named(event), shown, at);
+        return changed.told(GroupNames.of(this).named(event), Math.max(shown, changed.version), at);
     }
 
     /// This image as of its new version, with the event's line in its history.
@@ -461,6 +461,11 @@ public record ClusterImage(
     /// The name of the storage group of a virtual server, by that which operators know.
     public String storageGroup(String known) {
         return GroupNames.of(this).group(known);
+    }
+
+    /// The change that is being applied ends at this version at least.
+    ClusterImage version(long least) {
+        return copy(next -> next.version = least);
     }
 
     ClusterImage settings(ClusterSettings changed) {

@@ -19,6 +19,7 @@ public sealed interface Command {
                     ProviderCommand,
                     PublicAddressCommand,
                     UserImportCommand,
+                    RestoreCommand,
                     ScanCommand,
                     UpdateRegistry {
         /// As [Command#origin].

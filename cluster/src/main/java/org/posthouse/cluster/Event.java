@@ -22,6 +22,7 @@ public sealed interface Event {
                     ProviderEvent,
                     PublicAddressEvent,
                     RegistryUpdated,
+                    RestoreEvent,
                     ScanEvent {
         /// As [Event#needsLevel].
         int level();

@@ -190,8 +190,21 @@ public sealed interface Action<R> {
     ///
     /// @param uid kept unless it is below UIDNEXT; 0 for the next
     /// @param key if the user has a memo under it the message is left out, else its UID becomes that memo; `""` for
-    // none
-    record ImportMessage(long uid, String key, NewMessage message) {}
+    ///     none
+    /// @param savedSeconds when it came into the folder; 0 for now
+    /// @param sameAs a message whose body it shares instead of bringing one; `GONE` if that is not there
+    record ImportMessage(long uid, String key, NewMessage message, long savedSeconds, Optional<MessageRef> sameAs) {
+        /// One that comes now, with its own body.
+        public ImportMessage(long uid, String key, NewMessage message) {
+            this(uid, key, message, 0, Optional.empty());
+        }
+    }
+
+    /// A stored message.
+    record MessageRef(long mailboxId, long uid) {}
+
+    /// A step of a restore from backup. From feature level 12 on.
+    record Restore(RestoreStep step) implements Action<Done> {}
 
     /// Some bytes of a [NewBody.Staged].
     record Piece(long stagedId, long offset, NewBody.Inline bytes) {}

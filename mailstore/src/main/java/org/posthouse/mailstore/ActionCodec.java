@@ -84,6 +84,7 @@ final class ActionCodec {
     private static final int REMOVE = 31;
 
     private static final int IMPORT = 40;
+    private static final int RESTORE = 50;
 
     private ActionCodec() {}
 
@@ -106,6 +107,7 @@ final class ActionCodec {
             case Note note -> note(note, asked.octet(NOTE), rest);
             case Action.Remember remember -> Memos.encode(remember, asked.octet(REMEMBER));
             case Action.Import batch -> ImportActions.encode(batch, asked.octet(IMPORT), rest);
+            case Action.Restore restore -> RestoreActions.encode(restore, asked.octet(RESTORE), rest);
             case Heard heard -> heard(heard, asked.octet(HEARD));
             case Append append -> append(append, asked.octet(APPEND), rest);
             case Replace replace ->
@@ -178,7 +180,7 @@ final class ActionCodec {
         message(deliver.body(), deliver.stamp(), asked, rest);
     }
 
-    private static void enqueue(Enqueue enqueue, ByteWriter asked, ByteWriter rest) {
+    static void enqueue(Enqueue enqueue, ByteWriter asked, ByteWriter rest) {
         asked.text(enqueue.sender());
         onward(enqueue.onward(), asked);
         deliver(enqueue.local(), true, asked, rest);
@@ -195,7 +197,7 @@ final class ActionCodec {
         all.forEach(each -> out.text(each.address()).text(each.user()));
     }
 
-    private static Enqueue enqueue(ByteReader asked, ByteReader rest) {
+    static Enqueue enqueue(ByteReader asked, ByteReader rest) {
         String sender = asked.text();
         List<Onward> onward = onward(asked);
         Deliver local = deliver(asked, likeness(rest), rest);
@@ -378,6 +380,7 @@ final class ActionCodec {
             case DELIVER -> deliver(asked, Likeness.NONE, rest);
             case DELIVER_ONCE -> deliver(asked, likeness(rest), rest);
             case IMPORT -> ImportActions.decode(asked, rest);
+            case RESTORE -> RestoreActions.decode(asked, rest);
             case HEARD -> heard(asked);
             case ENQUEUE -> enqueue(asked, rest);
             case PASSED -> passed(asked, rest);

@@ -99,6 +99,7 @@ final class ApplyEntry {
             case Action.Passed passed -> TransportQueue.passed(work, passed);
             case Action.Remember remember -> Memos.apply(work, remember);
             case Action.Note note -> TransportQueue.note(work, note);
+            case Action.Restore restore -> RestoreActions.apply(work, restore);
             case Action.Heard heard -> Unheard.heard(work, heard);
             case Action.Append append -> MessageActions.append(work, append);
             case Action.Import batch -> ImportActions.apply(work, batch);

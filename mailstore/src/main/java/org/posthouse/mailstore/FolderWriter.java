@@ -48,11 +48,17 @@ public final class FolderWriter implements AutoCloseable {
 
     /// The same with bytes from [#upload], where they come before the rest is known.
     public void add(long uid, String key, Action.NewMessage message) throws IOException {
+        add(new Action.ImportMessage(uid, key, message));
+    }
+
+    /// The same with all that can be said of a message.
+    public void add(Action.ImportMessage added) throws IOException {
+        Action.NewMessage message = added.message();
         makeRoom(ROW_BYTES
                 + ActionCodec.inlineBytes(message.body())
-                + 3L * key.length()
+                + 3L * added.key().length()
                 + message.flags().keywords().stream().mapToLong(String::length).sum());
-        messages.add(new Action.ImportMessage(uid, key, message));
+        messages.add(added);
     }
 
     /// Takes in the bytes of a message that is added next.

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
 
@@ -30,14 +31,7 @@ final class ImportActions {
         MailboxRow mailbox = prepare(work, action.user(), action.folder());
         boolean noneRecent = mailbox.firstRecent == mailbox.uidNext;
         for (Action.Piece piece : action.pieces()) {
-            MessageActions.stage(
-                    work,
-                    new Entry.Stage(
-                            0,
-                            work.meta.epoch(),
-                            piece.stagedId(),
-                            piece.offset(),
-                            piece.bytes().bytes()));
+            stage(work, piece);
         }
         String table = table(action.user());
         UidSet.Builder placed = new UidSet.Builder();
@@ -47,7 +41,7 @@ final class ImportActions {
                 continue;
             }
             mailbox.uidNext = Math.max(mailbox.uidNext, each.uid());
-            long uid = MessageActions.add(work, mailbox, each.message());
+            long uid = add(work, mailbox, each);
             placed.add(uid);
             if (key != null) {
                 work.rows.put(key, Long.toString(uid).getBytes(UTF_8));
@@ -61,6 +55,48 @@ final class ImportActions {
         return new Action.Appended(mailbox.id, mailbox.uidValidity, placed.build());
     }
 
+    static void stage(Work work, Action.Piece piece) {
+        MessageActions.stage(
+                work,
+                new Entry.Stage(
+                        0,
+                        work.meta.epoch(),
+                        piece.stagedId(),
+                        piece.offset(),
+                        piece.bytes().bytes()));
+    }
+
+    private static long add(Work work, MailboxRow mailbox, Action.ImportMessage each) {
+        Action.NewMessage message = each.message();
+        long saved = each.savedSeconds() > 0 ? each.savedSeconds() : work.seconds();
+        if (each.sameAs().isEmpty()) {
+            return MessageActions.add(work, mailbox, message, saved);
+        }
+        Action.MessageRef other = each.sameAs().get();
+        byte[] value = work.index.get(Keys.message(Keys.MESSAGE, other.mailboxId(), other.uid()));
+        if (value == null) {
+            throw new StoreException(StoreException.Kind.GONE, "the message with the same body is not there any more");
+        }
+        Rows.Message row = Rows.Message.decode(value);
+        work.reference(row.bodyId(), 1);
+        return work.place(
+                mailbox,
+                FlagWords.learn(work, message.flags(), mailbox),
+                message.stamp(),
+                row.size(),
+                row.bodyId(),
+                saved);
+    }
+
+    /// Takes a folder away whose name another gets.
+    static void discard(Work work, MailboxRow mailbox) {
+        MailboxActions.bury(work, mailbox);
+        Rows.UserRow left = work.user(mailbox.user).plus(-mailbox.messages, -mailbox.bytes);
+        work.user(
+                mailbox.user,
+                new Rows.UserRow(left.messages(), left.bytes(), left.mailboxes() - 1, left.subscriptions()));
+    }
+
     private static MailboxRow prepare(Work work, String user, Action.ImportFolder folder) {
         String name = MailboxNames.forNew(work, folder.name());
         MailboxActions.ensureUser(work, user);
@@ -69,10 +105,7 @@ final class ImportActions {
             mailbox = work.mailbox(MailboxActions.create(work, new Action.Create(user, name, ""))
                     .mailboxId());
         } else if (folder.replace()) {
-            MailboxActions.bury(work, mailbox);
-            Rows.UserRow left = work.user(user).plus(-mailbox.messages, -mailbox.bytes);
-            work.user(
-                    user, new Rows.UserRow(left.messages(), left.bytes(), left.mailboxes() - 1, left.subscriptions()));
+            discard(work, mailbox);
             mailbox = MailboxActions.make(work, user, name, mailbox.specialUse);
         }
         if (!folder.specialUse().isEmpty()) {
@@ -112,6 +145,8 @@ final class ImportActions {
             ActionCodec.flags(
                     asked.number(each.uid()).text(each.key()), each.message().flags());
             ActionCodec.message(each.message().body(), each.message().stamp(), asked, rest);
+            asked.number(each.savedSeconds()).flag(each.sameAs().isPresent());
+            each.sameAs().ifPresent(other -> asked.number(other.mailboxId()).number(other.uid()));
         }
         Memos.encode(new Action.Remember(action.user(), action.memos()), asked);
     }
@@ -125,7 +160,14 @@ final class ImportActions {
         }
         List<Action.ImportMessage> messages = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {
-            messages.add(new Action.ImportMessage(asked.number(), asked.text(), ActionCodec.message(asked, rest)));
+            messages.add(new Action.ImportMessage(
+                    asked.number(),
+                    asked.text(),
+                    ActionCodec.message(asked, rest),
+                    asked.number(),
+                    asked.flag()
+                            ? Optional.of(new Action.MessageRef(asked.number(), asked.number()))
+                            : Optional.empty()));
         }
         Action.Remember ofUser = Memos.decode(asked);
         return new Action.Import(ofUser.table(), folder, pieces, messages, ofUser.memos());

@@ -45,6 +45,7 @@ final class KnownMailboxes {
                             Action.Subscribe _,
                             Action.SetAcl _,
                             Action.DropUser _,
+                            Action.Restore _,
                             Action.HandOver _,
                             Action.Annotate _ -> true;
                     case Action.Deliver _,

@@ -61,7 +61,7 @@ final class MailboxActions {
     }
 
     /// Makes the levels above a name that are missing.
-    private static void makeParents(Work work, String user, String name) {
+    static void makeParents(Work work, String user, String name) {
         for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
             String parent = name.substring(0, slash);
             if (work.mailbox(user, parent) == null) {

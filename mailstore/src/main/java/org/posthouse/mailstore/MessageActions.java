@@ -254,12 +254,12 @@ final class MessageActions {
     /// Stores one message as the newest of a mailbox.
     ///
     /// @return its UID
-    static long add(Work work, MailboxRow mailbox, Action.NewMessage message) {
+    static long add(Work work, MailboxRow mailbox, Action.NewMessage message, long savedSeconds) {
         check(work, message.body());
         FlagWord word = FlagWords.learn(work, message.flags(), mailbox);
         Arrived body = arrive(work, message.body());
         refer(work, body, 1);
-        return work.place(mailbox, word, message.stamp(), body.length, body.bodyId);
+        return work.place(mailbox, word, message.stamp(), body.length, body.bodyId, savedSeconds);
     }
 
     static Appended replace(Work work, Action.Replace action) {

@@ -80,6 +80,7 @@ public final class StorageGroup implements Replica {
         life.writeLock().lock();
         try {
             Files.createDirectories(folder);
+            FileSums.deleteAll(folder.resolve(LinkedSnapshot.FOLDER));
             String distrust;
             try {
                 distrust = openFiles();

@@ -422,6 +422,7 @@ public final class StoreService implements MailStore {
                     Action.DropUrlKeys _,
                     Action.Welcome _,
                     Action.DropUser _,
+                    Action.Restore _,
                     Action.HandOver _,
                     Action.Forget _ -> {}
         }

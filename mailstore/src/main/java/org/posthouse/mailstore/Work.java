@@ -169,12 +169,17 @@ final class Work {
     ///
     /// @return its UID
     long place(MailboxRow mailbox, FlagWord flagWord, Action.Stamp stamp, long size, long bodyId) {
+        return place(mailbox, flagWord, stamp, size, bodyId, seconds());
+    }
+
+    /// The same for one that came at another time.
+    long place(MailboxRow mailbox, FlagWord flagWord, Action.Stamp stamp, long size, long bodyId, long savedSeconds) {
         if (mailbox.uidNext > 0xffffffffL) {
             throw new StoreException(Kind.LIMIT, "the mailbox has used all its UIDs");
         }
         long modSeq = modSeq(mailbox);
         long uid = mailbox.uidNext++;
-        Rows.Message row = new Rows.Message(modSeq, stamp.seconds(), stamp.zoneMinutes(), seconds(), size, bodyId);
+        Rows.Message row = new Rows.Message(modSeq, stamp.seconds(), stamp.zoneMinutes(), savedSeconds, size, bodyId);
         rows.insert(Keys.message(Keys.MESSAGE, mailbox.id, uid), row.encode());
         flags.add(mailbox.id, uid, modSeq, flagWord);
         mailbox.count(flagWord, size, 1);

@@ -110,6 +110,7 @@ final class ModelTest {
                     Action.Remove _,
                     Action.Import _,
                     Action.DropUser _,
+                    Action.Restore _,
                     Action.HandOver _ -> "";
             case Action.Welcome _, Action.Forget _, Action.MakeUrlKey _, Action.DropUrlKeys _, Action.Heard _ -> "";
         };

@@ -110,6 +110,11 @@ record Releases(Quarantine quarantine, Mailer mailer) {
     private Optional<Mailbox> mailbox(Held.Recipient whom) {
         MailStore store = quarantine.store();
         return store.mailbox(whom.origin().mailboxId())
+                // A restore from backup gives mailboxes other ids.
+                .filter(found -> found.user().equals(whom.user()) || !mailer.isHere(whom.user()))
+                .or(() -> mailer.isHere(whom.user())
+                        ? store.mailbox(whom.user(), whom.origin().mailbox())
+                        : Optional.empty())
                 .or(() -> mailer.isHere(whom.user()) ? store.mailbox(whom.user(), "INBOX") : Optional.empty());
     }
 

@@ -1,0 +1,135 @@
+package org.posthouse.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// How backups stand, as the [Registry] has it. Times are milliseconds since 1970, 0 for never.
+///
+/// @param target a folder or bucket; `""` if backups are not set up
+/// @param since when they were set up
+/// @param everyMillis between two scheduled backups; 0 if there is no schedule
+/// @param keyConfirmed whether the operator has shown a copy of the key
+/// @param backupFailure why the latest backup failed; `""` if it did not
+public record BackupStatus(
+        String target,
+        long since,
+        long everyMillis,
+        boolean keyConfirmed,
+        long lastBackup,
+        String backupFailure,
+        long lastDrill,
+        String drillFailure) {
+    /// In the registry.
+    public static final String TABLE = "backup";
+
+    /// Between two drills.
+    public static final long DRILL_EVERY_MILLIS = 7 * 86_400_000L;
+
+    /// How long a backup or drill may take before it is overdue.
+    private static final long GRACE_MILLIS = 86_400_000L;
+
+    /// The entries of [#TABLE].
+    public enum Field {
+        TARGET,
+        STORAGE,
+        SINCE,
+        EVERY,
+        START,
+        KEEP,
+        FINGERPRINT,
+        CONFIRMED,
+        LAST_BACKUP,
+        BACKUP_FAILURE,
+        BACKUP_TRIED,
+        LAST_DRILL,
+        DRILL_FAILURE,
+        DRILL_TRIED,
+        WRITER,
+        RESTORER,
+        RESTORING_CLUSTER;
+
+        /// Its entry, if it is set.
+        public Optional<Registry.Entry> entry(ClusterImage image) {
+            return image.registry().get(TABLE, key());
+        }
+
+        /// `""` if it is not set.
+        public String text(ClusterImage image) {
+            return entry(image).map(Registry.Entry::value).orElse("");
+        }
+
+        /// 0 if it is not set.
+        public long number(ClusterImage image) {
+            return entry(image).map(entry -> Long.parseLong(entry.value())).orElse(0L);
+        }
+
+        /// @param value `""` removes it
+        public UpdateRegistry.Write set(Object value) {
+            return UpdateRegistry.Write.put(TABLE, key(), value.toString());
+        }
+
+        private String key() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /// Something that an operator has to see to.
+    public record Problem(String id, String what, String means, String remedy, long since) {}
+
+    /// In an image.
+    public static BackupStatus of(ClusterImage image) {
+        return new BackupStatus(
+                Field.TARGET.text(image),
+                Field.SINCE.number(image),
+                Field.EVERY.number(image),
+                Field.CONFIRMED.entry(image).isPresent()
+                        && Field.CONFIRMED.text(image).equals(Field.FINGERPRINT.text(image)),
+                Field.LAST_BACKUP.number(image),
+                Field.BACKUP_FAILURE.text(image),
+                Field.LAST_DRILL.number(image),
+                Field.DRILL_FAILURE.text(image));
+    }
+
+    /// None unless backups are set up.
+    public List<Problem> problems(long now) {
+        List<Problem> found = new ArrayList<>();
+        if (target.isEmpty()) {
+            return found;
+        }
+        if (!keyConfirmed) {
+            found.add(new Problem(
+                    "backup-key",
+                    "No copy of the backup key has been confirmed",
+                    "if the cluster is lost, nobody may be able to read its backups",
+                    "keep the key elsewhere, then run 'posthouse backup confirm-key'",
+                    since));
+        }
+        long backupDue = Math.max(since, lastBackup) + everyMillis;
+        if (!backupFailure.isEmpty() || overdue(backupDue, now)) {
+            found.add(new Problem(
+                    "backup",
+                    backupFailure.isEmpty() ? "The backup is overdue" : "The latest backup failed: " + backupFailure,
+                    "newer mail is in no backup",
+                    "check " + target + ", then run 'posthouse backup run'",
+                    backupFailure.isEmpty() ? backupDue : 0));
+        }
+        long drillDue = Math.max(since, lastDrill) + DRILL_EVERY_MILLIS;
+        if (!drillFailure.isEmpty() || overdue(drillDue, now)) {
+            found.add(new Problem(
+                    "backup-drill",
+                    drillFailure.isEmpty()
+                            ? "The restore drill is overdue"
+                            : "The restore drill failed: " + drillFailure,
+                    "the backup may not restore everything",
+                    "run 'posthouse backup run', then 'posthouse backup drill'",
+                    drillFailure.isEmpty() ? drillDue : 0));
+        }
+        return found;
+    }
+
+    private boolean overdue(long due, long now) {
+        return everyMillis > 0 && now > due + GRACE_MILLIS;
+    }
+}

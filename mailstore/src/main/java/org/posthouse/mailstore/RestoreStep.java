@@ -1,0 +1,31 @@
+package org.posthouse.mailstore;
+
+import org.posthouse.mail.UidSet;
+
+/// What a restore needs besides [Action.Import], as part of [Action.Restore].
+public sealed interface RestoreStep {
+    /// Gives a filled folder its name. A folder that had the name goes, but first hands over all messages that the
+    /// restore does not bring: also those that arrived a moment ago.
+    ///
+    /// @param uidValidityMin the folder also gets a higher one than that which it replaces
+    /// @param replacedId the folder that `superseded` is about
+    /// @param superseded its messages of which the new folder has a copy
+    record Install(
+            long mailboxId,
+            String name,
+            String specialUse,
+            Acl acl,
+            long uidValidityMin,
+            long replacedId,
+            UidSet superseded)
+            implements RestoreStep {}
+
+    /// Gives no lower ids from now on: clients may know them from a store that was lost (RFC 8474).
+    record SkipIds(long bodyNext, long mailboxNext) implements RestoreStep {}
+
+    /// Some bytes of a body for [Requeue].
+    record Stage(Action.Piece piece) implements RestoreStep {}
+
+    /// Queues a message, held from the start.
+    record Requeue(Action.Enqueue message) implements RestoreStep {}
+}
