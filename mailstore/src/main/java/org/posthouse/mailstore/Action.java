@@ -158,32 +158,59 @@ public sealed interface Action<R> {
     /// @param uidValidity whoever gives one answers for it that its UIDs never meant other messages
     /// @param uidNext at least, after the messages
     /// @param replace whether an empty folder takes the place of the one that is there; its children stay
+    /// @param id of a folder of the user's that is meant whatever its name is by now, and must be there
     record ImportFolder(
-            String name, String specialUse, boolean subscribed, long uidValidity, long uidNext, boolean replace) {
+            String name,
+            String specialUse,
+            boolean subscribed,
+            long uidValidity,
+            long uidNext,
+            boolean replace,
+            History history,
+            long id) {
         /// With nothing else said.
         public static ImportFolder named(String name) {
-            return new ImportFolder(name, "", false, 0, 0, false);
+            return existing(name, 0);
+        }
+
+        /// The same by its id.
+        public static ImportFolder existing(String name, long id) {
+            return new ImportFolder(name, "", false, 0, 0, false, History.NONE, id);
+        }
+
+        /// With mod-sequences that go on from another server's.
+        public ImportFolder after(History known) {
+            return new ImportFolder(name, specialUse, subscribed, uidValidity, uidNext, replace, known, id);
         }
 
         /// With a special use.
         public ImportFolder use(String use) {
-            return new ImportFolder(name, use, subscribed, uidValidity, uidNext, replace);
+            return new ImportFolder(name, use, subscribed, uidValidity, uidNext, replace, history, id);
         }
 
         /// Subscribed.
         public ImportFolder subscribe() {
-            return new ImportFolder(name, specialUse, true, uidValidity, uidNext, replace);
+            return new ImportFolder(name, specialUse, true, uidValidity, uidNext, replace, history, id);
         }
 
         /// With UIDVALIDITY and UIDNEXT.
         public ImportFolder uids(long validity, long next) {
-            return new ImportFolder(name, specialUse, subscribed, validity, next, replace);
+            return new ImportFolder(name, specialUse, subscribed, validity, next, replace, history, id);
         }
 
         /// In the place of the one that is there.
         public ImportFolder replacing() {
-            return new ImportFolder(name, specialUse, subscribed, uidValidity, uidNext, true);
+            return new ImportFolder(name, specialUse, subscribed, uidValidity, uidNext, true, history, id);
         }
+    }
+
+    /// What clients may have cached of a folder elsewhere (RFC 7162).
+    ///
+    /// @param modSeq changes from now on get higher ones
+    /// @param floor expunges up to here are not known; ends the sessions that are behind it
+    record History(long modSeq, long floor) {
+        /// Nothing.
+        public static final History NONE = new History(0, 0);
     }
 
     /// One message of an import.

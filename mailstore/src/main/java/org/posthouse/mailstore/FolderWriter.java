@@ -118,7 +118,7 @@ public final class FolderWriter implements AutoCloseable {
         await();
         var action = new Action.Import(
                 mail.user(), folder, List.copyOf(pieces), List.copyOf(messages), new TreeMap<>(memos));
-        folder = Action.ImportFolder.named(folder.name());
+        folder = Action.ImportFolder.existing(folder.name(), folder.replace() ? 0 : folder.id());
         pieces.clear();
         messages.clear();
         memos.clear();

@@ -100,13 +100,13 @@ final class ImportActions {
     private static MailboxRow prepare(Work work, String user, Action.ImportFolder folder) {
         String name = MailboxNames.forNew(work, folder.name());
         MailboxActions.ensureUser(work, user);
-        MailboxRow mailbox = work.mailbox(user, name);
+        MailboxRow mailbox = folder.id() > 0 ? work.mailbox(folder.id()) : work.mailbox(user, name);
         if (mailbox == null) {
             mailbox = work.mailbox(MailboxActions.create(work, new Action.Create(user, name, ""))
                     .mailboxId());
         } else if (folder.replace()) {
             discard(work, mailbox);
-            mailbox = MailboxActions.make(work, user, name, mailbox.specialUse);
+            mailbox = MailboxActions.make(work, user, mailbox.name, mailbox.specialUse);
         }
         if (!folder.specialUse().isEmpty()) {
             mailbox.specialUse = folder.specialUse();
@@ -117,6 +117,9 @@ final class ImportActions {
                 work.meta.uidValidityLast = Math.max(work.meta.uidValidityLast, folder.uidValidity());
             }
         }
+        mailbox.highestModSeq = Math.max(mailbox.highestModSeq, folder.history().modSeq());
+        mailbox.historyFloor =
+                Math.max(mailbox.historyFloor, Math.min(folder.history().floor(), mailbox.highestModSeq));
         if (folder.subscribed()) {
             MailboxActions.subscribe(work, new Action.Subscribe(user, name, true));
         }
@@ -135,6 +138,7 @@ final class ImportActions {
         Action.ImportFolder folder = action.folder();
         asked.text(folder.name()).text(folder.specialUse()).flag(folder.subscribed());
         asked.number(folder.uidValidity()).number(folder.uidNext()).flag(folder.replace());
+        asked.number(folder.history().modSeq()).number(folder.history().floor()).number(folder.id());
         asked.number(action.pieces().size());
         for (Action.Piece piece : action.pieces()) {
             asked.fixed64(piece.stagedId()).number(piece.offset());
@@ -153,7 +157,14 @@ final class ImportActions {
 
     static Action.Import decode(ByteReader asked, ByteReader rest) {
         var folder = new Action.ImportFolder(
-                asked.text(), asked.text(), asked.flag(), asked.number(), asked.number(), asked.flag());
+                asked.text(),
+                asked.text(),
+                asked.flag(),
+                asked.number(),
+                asked.number(),
+                asked.flag(),
+                new Action.History(asked.number(), asked.number()),
+                asked.number());
         List<Action.Piece> pieces = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {
             pieces.add(new Action.Piece(asked.fixed64(), asked.number(), new NewBody.Inline(rest.blob())));

@@ -52,7 +52,7 @@ final class Views {
         lock.lock();
         try {
             ChunkedView before = cached.get(mailbox.id);
-            if (before != null && (mailbox.dead || (change == null && before.uidNext() != mailbox.uidNext))) {
+            if (before != null && (mailbox.dead || (change == null && skipped(before, mailbox)))) {
                 cached.remove(mailbox.id);
                 messages -= before.size();
             } else if (before != null && change != null) {
@@ -61,6 +61,11 @@ final class Views {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Whether an import has moved the counters on without a message.
+    private static boolean skipped(ChunkedView view, MailboxRow mailbox) {
+        return view.uidNext() != mailbox.uidNext || view.highestModSeq() != mailbox.highestModSeq;
     }
 
     private void put(long mailbox, ChunkedView view) {

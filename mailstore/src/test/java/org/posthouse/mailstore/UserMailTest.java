@@ -100,6 +100,10 @@ class UserMailTest {
             assertThat(at.store.view(at.inbox().id()).uidNext()).isEqualTo(1);
             mail.writer(ImportFolder.named("INBOX").uids(0, 50)).finish();
             assertThat(at.store.view(at.inbox().id()).uidNext()).isEqualTo(50);
+            mail.writer(ImportFolder.existing("Former name", at.inbox().id()).after(new Action.History(900, 800)))
+                    .finish();
+            assertThat(at.store.view(at.inbox().id()).highestModSeq()).isEqualTo(900);
+            assertThatThrownBy(() -> at.store.expunged(at.inbox().id(), 799)).hasMessageContaining("not known");
             assertThatThrownBy(() -> mail.writer(ImportFolder.named("a//b")).finish())
                     .hasMessageContaining("must not be empty");
         }
