@@ -6,11 +6,14 @@
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

@@ -2,8 +2,10 @@
 @param Frame frame
 @param String title
 @param String lead = ""
+@param boolean live = false
 @param Content actions = null
 @param Content body
+<%-- live: whether live.js keeps the whole page up to date. --%>
 <!DOCTYPE html>
 <html lang="en" data-version="${Assets.VERSION}">
 <head>
@@ -15,6 +17,7 @@
   <link rel="stylesheet" href="${Assets.url("pico.min.css")}">
   <link rel="stylesheet" href="${Assets.url("console.css")}">
   <script src="${Assets.url("htmx.min.js")}" defer></script>
+  <script src="${Assets.url("live.js")}" defer></script>
   <script src="${Assets.url("console.js")}"></script>
 </head>
 <body class="${frame.caller().isEmpty() ? "alone" : "framed"}" hx-target="main" hx-select="main" hx-swap="outerHTML">
@@ -47,11 +50,11 @@
       <h1>${title}</h1>
       @if(!lead.isEmpty())<p>${lead}</p>@endif
     </div>
-    <div class="actions">${actions}</div>
+    <div class="actions" id="actions" data-live="${live ? "actions" : null}">${actions}</div>
   </div>
   <p id="connection" class="note warn" role="status"></p>
   @if(!frame.notice().isEmpty())<p class="note good" role="status">${frame.notice()}</p>@endif
-  ${body}
+  <div id="page" data-live="${live ? "page" : null}">${body}</div>
 </main>
 </body>
 </html>

@@ -19,6 +19,7 @@ final class Assets {
             read(WEBJARS + "htmx.org/2.0.4/dist/", "htmx.min.js", "text/javascript"),
             read("", "console.css", "text/css"),
             read("", "console.js", "text/javascript"),
+            read("", "live.js", "text/javascript"),
             read("", "icon.svg", "image/svg+xml"));
 
     /// Changes with the release and with any asset. A page of another version reloads itself.

@@ -22,6 +22,16 @@ public record Console(
 
     @Override
     public void routing(HttpRules rules) {
+        Routes routes = new Routes(rules, cluster, operations, callers);
         Assets.register(rules);
+        LiveUpdates.register(routes);
+        Actions.register(routes);
+        new OverviewPages(cluster, monitoring).register(routes);
+        new ClusterPages(cluster).register(routes);
+        new ValidationPage(cluster, operations).register(routes);
+        new PeoplePages(cluster).register(routes);
+        new ImportPages(operations).register(routes);
+        new AddressPages(cluster).register(routes);
+        MailPages.register(routes);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.admin.Caller;
+import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
 
 /// What every template knows of the request.
@@ -14,7 +15,14 @@ import org.posthouse.admin.Permission;
 /// @param caller empty on the way in
 /// @param now in the browser's time zone
 /// @param notice what the last action did, or `""`
-record Frame(String cluster, String path, Optional<Caller> caller, ZonedDateTime now, String notice) {
+record Frame(
+        String cluster,
+        String path,
+        String query,
+        Optional<Caller> caller,
+        Operations operations,
+        ZonedDateTime now,
+        String notice) {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.US);
     private static final DateTimeFormatter THIS_YEAR = DateTimeFormatter.ofPattern("d MMM, HH:mm", Locale.US);
     private static final DateTimeFormatter OTHER_YEAR = DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm", Locale.US);
@@ -27,9 +35,24 @@ record Frame(String cluster, String path, Optional<Caller> caller, ZonedDateTime
         return caller.filter(who -> who.may(permission)).isPresent();
     }
 
+    /// Whether the caller may run an operation.
+    boolean offers(String operation) {
+        return may(operations.named(operation).permission());
+    }
+
+    /// This page again, with its search.
+    String url() {
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
     /// The value of `aria-current`; null leaves the attribute out.
     String current(Menu.Link link) {
         return path.equals(link.path()) || path.startsWith(link.path() + "/") ? "page" : null;
+    }
+
+    /// To the minute, and with the date even today.
+    String dateAndTime(long millis) {
+        return THIS_YEAR.format(Instant.ofEpochMilli(millis).atZone(now.getZone()));
     }
 
     /// Milliseconds since 1970, with as much of the date as is needed.

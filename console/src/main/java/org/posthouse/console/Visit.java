@@ -72,6 +72,10 @@ final class Visit {
 
     /// A field with the spaces around it.
     String secret(String name) {
+        return fields().getOrDefault(name, "");
+    }
+
+    Map<String, String> fields() {
         if (fields == null) {
             boolean posted = request.prologue().method().equals(Method.POST);
             fields = new HashMap<>();
@@ -80,7 +84,7 @@ final class Visit {
                 fields.put(decode(parts[0]), parts.length == 2 ? decode(parts[1]) : "");
             }
         }
-        return fields.getOrDefault(name, "");
+        return fields;
     }
 
     /// Those of these fields that are filled in, for an operation.
@@ -106,8 +110,22 @@ final class Visit {
             leaveNotice("", 0);
         }
         String cluster = caller.isPresent() ? routes.cluster().image().name() : "";
-        Frame frame = new Frame(cluster, request.path().path(), caller, ZonedDateTime.now(zone()), notice);
+        Frame frame = new Frame(
+                cluster,
+                request.path().path(),
+                request.query().rawValue(),
+                caller,
+                routes.operations(),
+                ZonedDateTime.now(zone()),
+                notice);
         send("text/html", Templates.render(template, frame, parameters));
+    }
+
+    /// Answers with the CSV that an operation prints.
+    void download(String file, String operation, ObjectNode arguments) {
+        String csv = run(operation, arguments).path("message").asText();
+        response.header("Content-Disposition", "attachment; filename=" + file);
+        send("text/csv", csv);
     }
 
     void redirect(String path) {

@@ -1,4 +1,4 @@
-// What the server's pages cannot do alone: the theme, errors of forms, and staying up to date.
+// What the server's pages cannot do alone: the theme, errors of forms, and reading a file.
 'use strict';
 
 const root = document.documentElement;
@@ -20,6 +20,7 @@ function labelCells(within) {
 }
 
 function showError(form, text) {
+  document.getElementById('error')?.remove();
   const note = Object.assign(document.createElement('p'), { id: 'error', className: 'note bad', role: 'alert', textContent: text });
   (form.closest('td, .actions, header, [data-live]') || !form.isConnected ? document.getElementById('connection') : form).before(note);
   note.scrollIntoView({ block: 'nearest' });
@@ -34,6 +35,24 @@ for (const failure of ['htmx:sendError', 'htmx:timeout']) {
   addEventListener(failure, ({ detail }) => showError(detail.elt, 'The cluster did not answer. Check whether it was done before you try again.'));
 }
 addEventListener('htmx:afterSwap', () => labelCells(document));
+
+// Operations take a file as Base64 in an ordinary field. Choosing one sends its form, for the preview.
+addEventListener('change', ({ target: input }) => {
+  if (!input.dataset.into) return;
+  htmx.trigger(input.form, 'htmx:abort');
+  document.getElementById('preview').replaceChildren();
+  const [file] = input.files;
+  if (!file) return;
+  if (file.size > 10 << 20) return showError(input.form, 'The file is larger than 10 MB. Split it, or use the command line.');
+  const reader = new FileReader();
+  reader.onload = () => {
+    input.form.elements[input.dataset.into].value = reader.result.split(',')[1] ?? '';
+    input.form.requestSubmit();
+  };
+  reader.readAsDataURL(file);
+});
+// The same file may be chosen again after it was corrected.
+addEventListener('click', ({ target }) => { if (target.dataset?.into) target.value = ''; });
 
 addEventListener('DOMContentLoaded', () => {
   document.getElementById('theme')?.addEventListener('click', switchTheme);

@@ -1,0 +1,47 @@
+package org.posthouse.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.posthouse.admin.Problem;
+
+/// Receives the forms of `action.jte`: runs the operation that a form names, and goes on to a page.
+final class Actions {
+    private static final Pattern LOCAL_PATH = Pattern.compile("/(?![/\\\\])\\p{Graph}*");
+    private static final Pattern BETWEEN_ITEMS = Pattern.compile("[\\s,;]+");
+
+    private Actions() {}
+
+    static void register(Routes routes) {
+        routes.post("/do", Actions::run);
+    }
+
+    private static void run(Visit visit) {
+        String then = visit.field("then");
+        if (!LOCAL_PATH.matcher(then).matches()) {
+            throw new Problem(400, "the form leads to no page of the console");
+        }
+        JsonNode result = visit.run(visit.field("operation"), arguments(visit));
+        String message = result.path("message").asText("done");
+        if (!result.path("done").asBoolean(true)) {
+            throw new Problem(409, message);
+        }
+        // What was only begun is shown by the page as it goes on; a notice would soon be out of date.
+        visit.redirect(then, visit.field("wait").equals("false") ? "" : Text.sentence(message));
+    }
+
+    /// Every other field that is filled in. One named `member[]` holds several values.
+    private static ObjectNode arguments(Visit visit) {
+        ObjectNode arguments = visit.arguments();
+        for (String name : visit.fields().keySet()) {
+            String value = name.equals("password") ? visit.secret(name) : visit.field(name);
+            if (name.endsWith("[]") && !value.isEmpty()) {
+                BETWEEN_ITEMS.splitAsStream(value).forEach(arguments.putArray(name.replace("[]", ""))::add);
+            } else if (!value.isEmpty()) {
+                arguments.put(name, value);
+            }
+        }
+        return arguments.remove(List.of("operation", "then"));
+    }
+}

@@ -1,0 +1,91 @@
+package org.posthouse.console;
+
+import java.util.List;
+import org.posthouse.monitoring.Series;
+
+/// A series as SVG paths in a box of 1000 by 100, which the page stretches. Gaps in the record stay gaps.
+record Chart(Series series, List<Series.Point> points) {
+    private static final int WIDTH = 1000;
+    private static final int HEIGHT = 100;
+
+    boolean empty() {
+        return points.stream().allMatch(point -> Double.isNaN(point.value()));
+    }
+
+    double peak() {
+        return points.stream()
+                .mapToDouble(Series.Point::value)
+                .filter(Double::isFinite)
+                .max()
+                .orElse(0);
+    }
+
+    /// The newest figure; the last stretch of time may have none yet.
+    double latest() {
+        return points.reversed().stream()
+                .limit(2)
+                .mapToDouble(Series.Point::value)
+                .filter(Double::isFinite)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    /// The end of the axis: a round figure whose half is round too.
+    double top() {
+        if (series.unit() == Series.Unit.PERCENT) {
+            return 100;
+        }
+        double unit = series.unit() == Series.Unit.SECONDS ? timeUnit(peak()) : 1;
+        double peak = Math.max(2, peak() / unit);
+        double step = 2 * Math.pow(10, Math.floor(Math.log10(peak / 2)));
+        return Math.ceil(peak / step) * step * unit;
+    }
+
+    String label(double value) {
+        if (Double.isNaN(value)) {
+            return "–";
+        }
+        return switch (series.unit()) {
+            case PER_MINUTE, COUNT -> Text.rounded(value);
+            case PERCENT -> Math.round(value) + "%";
+            case SECONDS ->
+                Text.rounded(value / timeUnit(value)) + (value >= 3600 ? " h" : value >= 60 ? " min" : " s");
+        };
+    }
+
+    String unit() {
+        return series.unit() == Series.Unit.PER_MINUTE ? " a minute" : "";
+    }
+
+    String summary() {
+        return empty() ? "Nothing recorded yet" : "Latest " + label(latest()) + ", peak " + label(peak()) + unit();
+    }
+
+    /// @param filled whether each stretch is closed along the base line
+    String path(boolean filled) {
+        StringBuilder path = new StringBuilder();
+        double top = top();
+        for (int i = 0; i < points.size(); i++) {
+            if (recorded(i)) {
+                int x = i * WIDTH / Math.max(1, points.size() - 1);
+                double y = Math.round(10 * HEIGHT * (1 - points.get(i).value() / top)) / 10.0;
+                if (!recorded(i - 1)) {
+                    path.append('M').append(x).append(' ').append(filled ? HEIGHT : y);
+                }
+                path.append('L').append(x).append(' ').append(y);
+                path.append(filled && !recorded(i + 1) ? "V" + HEIGHT + "Z" : "");
+            }
+        }
+        return path.toString();
+    }
+
+    private boolean recorded(int index) {
+        return index >= 0
+                && index < points.size()
+                && Double.isFinite(points.get(index).value());
+    }
+
+    private static double timeUnit(double seconds) {
+        return seconds >= 3600 ? 3600 : seconds >= 60 ? 60 : 1;
+    }
+}

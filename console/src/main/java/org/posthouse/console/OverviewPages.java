@@ -1,0 +1,54 @@
+package org.posthouse.console;
+
+import static org.posthouse.admin.Permission.VIEW_CLUSTER;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.posthouse.admin.ClusterView;
+import org.posthouse.monitoring.Monitoring;
+import org.posthouse.monitoring.Series;
+import org.posthouse.monitoring.Trouble;
+
+/// The overview, events and charts.
+record OverviewPages(ClusterView cluster, Monitoring monitoring) {
+    private static final List<Series> TILES = List.of(Series.ACCEPTED, Series.SENT, Series.QUEUED, Series.SESSIONS);
+
+    void register(Routes routes) {
+        routes.get("/", this::overview);
+        routes.get("/events", VIEW_CLUSTER, this::events);
+        routes.get("/charts", VIEW_CLUSTER, visit -> charts(visit, 1));
+        routes.get("/charts/week", VIEW_CLUSTER, visit -> charts(visit, 7));
+        routes.get("/charts/month", VIEW_CLUSTER, visit -> charts(visit, 30));
+    }
+
+    private void overview(Visit visit) throws IOException {
+        if (!visit.caller().may(VIEW_CLUSTER)) {
+            visit.redirect(Menu.home(visit.caller()));
+            return;
+        }
+        List<Trouble> troubles = monitoring.troubles().stream()
+                .sorted(Comparator.comparing(Trouble::severity).reversed())
+                .toList();
+        visit.show("overview", Map.of("cluster", Snapshot.of(cluster), "troubles", troubles, "tiles", draw(TILES, 1)));
+    }
+
+    private void events(Visit visit) {
+        visit.show(
+                "events",
+                Map.of("page", Paged.of(visit, Episode.about(cluster.image().named(), visit.field("q")))));
+    }
+
+    private void charts(Visit visit, int days) {
+        visit.show("charts", Map.of("charts", draw(List.of(Series.values()), days)));
+    }
+
+    private List<Chart> draw(List<Series> all, int days) {
+        int pointsMax = 288; // a day in steps of five minutes
+        return all.stream()
+                .map(series -> new Chart(series, monitoring.history(series, Duration.ofDays(days), pointsMax)))
+                .toList();
+    }
+}

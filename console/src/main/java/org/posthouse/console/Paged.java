@@ -1,0 +1,46 @@
+package org.posthouse.console;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// One page of a long list.
+///
+/// @param number from 1
+/// @param query what was searched for
+record Paged<T>(List<T> rows, int number, int total, String query) {
+    static final int ROWS = 50;
+
+    /// The page that the field `page` asks for, or the nearest that exists.
+    static <T> Paged<T> of(Visit visit, Stream<T> found) {
+        List<T> all = found.toList();
+        int asked = visit.field("page").matches("\\d{1,9}") ? Integer.parseInt(visit.field("page")) : 1;
+        int number = Math.clamp(asked, 1, Math.max(1, Math.ceilDiv(all.size(), ROWS)));
+        return new Paged<>(
+                all.subList((number - 1) * ROWS, Math.min(all.size(), number * ROWS)),
+                number,
+                all.size(),
+                visit.field("q"));
+    }
+
+    /// Whether an address has what the field `q` asks for, in any case and either spelling of its domain.
+    static Predicate<String> search(Visit visit) {
+        String wanted = visit.field("q").toLowerCase(Locale.ROOT);
+        return address -> address.toLowerCase(Locale.ROOT).contains(wanted)
+                || Text.address(address).contains(wanted);
+    }
+
+    boolean more() {
+        return number * ROWS < total;
+    }
+
+    String range() {
+        int before = (number - 1) * ROWS;
+        return Text.number(before + 1L) + "–" + Text.number((long) before + rows.size()) + " of " + Text.number(total);
+    }
+
+    String url(String path, int page) {
+        return Text.url(path, "q", query, "page", Integer.toString(page));
+    }
+}

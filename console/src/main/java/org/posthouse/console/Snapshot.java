@@ -1,0 +1,88 @@
+package org.posthouse.console;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.posthouse.admin.ClusterView;
+import org.posthouse.admin.Problem;
+import org.posthouse.agent.StatusReport;
+import org.posthouse.agent.StatusReport.FrontEndStatus;
+import org.posthouse.agent.StatusReport.NodeStatus;
+import org.posthouse.agent.StatusReport.ReplicaStatus;
+import org.posthouse.agent.StatusReport.ServerStatus;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.NodeState;
+
+/// The cluster at the moment of a request, with virtual servers by the names that operators know.
+record Snapshot(ClusterImage image, StatusReport status) {
+    static Snapshot of(ClusterView cluster) throws IOException {
+        StatusReport status = Results.one(cluster.status(), StatusReport.class);
+        return new Snapshot(cluster.image().named(), status);
+    }
+
+    ServerStatus server(String name) {
+        return find(status.virtualServers(), ServerStatus::name, "virtual server", name);
+    }
+
+    NodeStatus node(String name) {
+        return find(status.nodes(), NodeStatus::name, "node", name);
+    }
+
+    FrontEndStatus frontEnd(String name) {
+        return find(status.frontEnds(), FrontEndStatus::name, "front end", name);
+    }
+
+    List<ServerStatus> ownedBy(String node) {
+        return status.virtualServers().stream()
+                .filter(server -> server.owner().equals(node))
+                .toList();
+    }
+
+    List<String> nodesUp() {
+        return status.nodes().stream()
+                .filter(node -> node.state() == NodeState.UP)
+                .map(NodeStatus::name)
+                .toList();
+    }
+
+    /// Those that take new clients.
+    List<String> openFrontEnds() {
+        return status.frontEnds().stream()
+                .filter(frontEnd -> frontEnd.state().equals("up") && !frontEnd.drained())
+                .map(FrontEndStatus::name)
+                .toList();
+    }
+
+    long users(ServerStatus server) {
+        return image.directory().users().values().stream()
+                .filter(user -> user.virtualServer().equals(server.name()))
+                .count();
+    }
+
+    /// What a node is to a virtual server; `""` for nothing.
+    static String role(ServerStatus server, String node) {
+        if (server.owner().equals(node)) {
+            return "owner";
+        }
+        if (server.heir().equals(node)) {
+            return "heir";
+        }
+        return replica(server, node)
+                .map(replica -> replica.role().equals("witness") ? "witness" : "replica")
+                .orElse("");
+    }
+
+    static Optional<ReplicaStatus> replica(ServerStatus server, String node) {
+        return server.replicas().stream()
+                .filter(replica -> replica.node().equals(node))
+                .findFirst();
+    }
+
+    private static <T> T find(List<T> all, Function<T, String> naming, String kind, String name) {
+        return all.stream()
+                .filter(each -> naming.apply(each).equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Problem(404, "there is no " + kind + " '" + name + "'"));
+    }
+}

@@ -1,0 +1,20 @@
+@import java.util.Map
+@param Frame frame
+@param String operation
+@param String submit
+@param Map<String, String> with = java.util.Map.of()
+@param String then = null
+@param String look = "quiet"
+@param String confirm = null
+@param gg.jte.Content body = null
+<%-- A form that runs an operation (see Actions), or nothing if the caller may not. with: its fixed arguments. --%>
+@if(frame.offers(operation))
+  @template.part.form(action = "/do", submit = submit, look = look, confirm = confirm, body = @`
+    <input type="hidden" name="operation" value="${operation}">
+    <input type="hidden" name="then" value="${then == null ? frame.url() : then}">
+    @for(var argument : new java.util.TreeMap<>(with).entrySet())
+      <input type="hidden" name="${argument.getKey()}" value="${argument.getValue()}">
+    @endfor
+    ${body}
+  `)
+@endif

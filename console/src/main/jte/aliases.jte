@@ -1,0 +1,16 @@
+@import java.util.Map
+@import org.posthouse.cluster.DirectoryImage
+@param Frame frame
+@param Paged<DirectoryImage.Alias> page
+@template.addressLayout(frame = frame, page = page, columns = "Alias|Goes to|Actions", operation = "alias add", adding = "Add an alias", fields = @`
+  @template.part.field(label = "Alias", name = "alias", hint = "An address, or @domain for all that nobody has.")
+  @template.part.field(label = "Goes to", name = "address[]", hint = "One or more addresses, with commas between them.")
+`, rows = @`
+  @for(var alias : page.rows())
+    <tr>
+      <td>${Text.address(alias.address())}</td>
+      <td>${String.join(", ", alias.targets())}</td>
+      @template.removeCell(frame, "alias remove", Map.of("alias", alias.address()), "the alias " + alias.address())
+    </tr>
+  @endfor
+`)

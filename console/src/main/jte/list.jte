@@ -1,0 +1,26 @@
+@import java.util.Locale
+@import java.util.Map
+@import org.posthouse.cluster.MailingList
+@param Frame frame
+@param MailingList list
+@param Paged<String> page
+@template.layout(frame = frame, title = Text.address(list.address()),
+    lead = "A list of " + list.owner() + ". Who may post: " + list.posting().name().toLowerCase(Locale.ROOT) + ".", body = @`
+  @if(frame.offers("list add-member"))
+    <div class="card">
+      @template.action(frame = frame, operation = "list add-member", with = Map.of("list", list.address()), submit = "Add", look = null, body = @`
+        @template.part.field(label = "New members", name = "member[]", hint = "Addresses, with commas between them.")
+      `)
+    </div>
+  @endif
+  @template.paged(path = Text.url(frame.path(), "address", list.address()), page = page, live = true, body = @`
+    @template.part.table(columns = "Member|Actions", rows = @`
+      @for(String member : page.rows())
+        <tr>
+          <td>${member}</td>
+          @template.removeCell(frame, "list remove-member", Map.of("list", list.address(), "member", member), member + " from the list")
+        </tr>
+      @endfor
+    `)
+  `)
+`)

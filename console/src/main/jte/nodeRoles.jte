@@ -1,0 +1,10 @@
+@import java.util.List
+@param Snapshot cluster
+@param String node
+@for(String role : List.of("owner", "heir", "replica", "witness"))
+  @for(var server : cluster.status().virtualServers())
+    @if(Snapshot.role(server, node).equals(role))
+      <span class="role ${role}">${server.name()} ${role}</span>
+    @endif
+  @endfor
+@endfor

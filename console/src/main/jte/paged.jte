@@ -1,0 +1,26 @@
+@param String path
+@param Paged<?> page
+@param String label = "Find an address"
+@param boolean live = false
+@param gg.jte.Content body
+<div class="card">
+  @template.part.search(path = path, asYouType = true, body = @`
+    @template.part.field(label = label, name = "q", type = "search", value = page.query(), required = false)
+  `)
+  <div id="results" data-live="${live ? "results" : null}">
+    @if(page.total() == 0)
+      <p class="empty" role="status">${page.query().isEmpty() ? "There are none." : "Nothing matches."}</p>
+    @else
+      ${body}
+    @endif
+    @if(page.total() > Paged.ROWS)
+      <nav class="pager" aria-label="More results">
+        <small>${page.range()}</small>
+        <div class="actions">
+          @if(page.number() > 1)<a class="button quiet" href="${page.url(path, page.number() - 1)}">Previous</a>@endif
+          @if(page.more())<a class="button quiet" href="${page.url(path, page.number() + 1)}">Next</a>@endif
+        </div>
+      </nav>
+    @endif
+  </div>
+</div>

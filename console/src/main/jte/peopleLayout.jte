@@ -1,0 +1,13 @@
+@import java.util.List
+@param Frame frame
+@param Paged<?> page
+@param String columns
+@param gg.jte.Content rows
+@template.layout(frame = frame, title = "People", lead = "Everybody who has a mailbox.", actions = @`
+  @if(frame.offers("user export"))<a class="button quiet" href="/people/export" download>Export</a>@endif
+  @if(frame.offers("user import"))<a class="button quiet" href="/people/import">Import…</a>@endif
+  @if(frame.offers("user add"))<a class="button" href="/people/add">Add a user…</a>@endif
+`, body = @`
+  @template.part.tabs(frame.path(), List.of("/people", "Users", "/people/removed", "Removed"))
+  @template.paged(path = frame.path(), page = page, live = true, body = @`@template.part.table(columns = columns, rows = rows)`)
+`)

@@ -1,0 +1,8 @@
+@import java.util.Map
+@param Frame frame
+@param String operation
+@param Map<String, String> with
+@param String what
+<td><div class="actions">
+  @template.action(frame = frame, operation = operation, with = with, submit = "Remove", confirm = "Remove " + what + "?")
+</div></td>

@@ -1,0 +1,18 @@
+@import org.posthouse.cluster.ClusterImage
+@import static org.posthouse.admin.Permission.VIEW_CLUSTER
+@param Frame frame
+@param ClusterImage image
+@template.layout(frame = frame, title = "Add a user", actions = @`<a class="button quiet" href="/people">Cancel</a>`, body = @`
+  <div class="card">
+    @template.action(frame = frame, operation = "user add", submit = "Add the user", look = null, then = "/people", body = @`
+      @template.part.field(label = "Address", name = "address",
+          hint = "In " + Text.some(image.directory().domains().keySet().stream().filter(frame.caller().get()::sees).map(Text::address).toList()) + ".")
+      @template.part.field(label = "Password", name = "password", type = "password", autocomplete = "new-password")
+      @template.part.field(label = "Quota", name = "quota", required = false, hint = "Such as 500 MB or 2 GB. Leave it empty for none.")
+      @if(frame.may(VIEW_CLUSTER))
+        @template.part.select(label = "Virtual server", name = "virtual-server", none = "Let the cluster choose",
+            options = image.virtualServers().keySet().stream().map(group -> Text.server(image, group)).toList())
+      @endif
+    `)
+  </div>
+`)

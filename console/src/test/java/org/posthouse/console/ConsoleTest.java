@@ -1,0 +1,225 @@
+package org.posthouse.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.posthouse.console.FakeOperations.HOSTILE;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.HttpServer;
+import org.posthouse.admin.Role;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Event;
+import org.posthouse.monitoring.Alert;
+import org.posthouse.monitoring.Monitoring;
+import org.posthouse.monitoring.Series;
+import org.posthouse.monitoring.Trouble;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.Listener;
+
+/// The administrators' pages over HTTP. What needs a browser or real nodes is in `faults console`.
+class ConsoleTest {
+    private static final String ESCAPED = "&lt;img src=x onerror=alert(1)&gt;";
+    private static final List<String> CLUSTER_PAGES = List.of(
+            "/servers",
+            "/servers/vs1",
+            "/nodes",
+            "/nodes/n1",
+            "/front-ends",
+            "/events",
+            "/charts/month",
+            "/validation",
+            "/queue");
+
+    private final FakeCluster cluster = new FakeCluster(4, 3);
+    private final FakeOperations operations = new FakeOperations();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private volatile Optional<Caller> caller;
+    private Listener listener;
+
+    private record OneTrouble() implements Monitoring {
+        @Override
+        public List<Trouble> troubles() {
+            return List.of(new Trouble(
+                    "queue", Trouble.Severity.WARNING, HOSTILE, 0, HOSTILE, "'posthouse queue list' " + HOSTILE));
+        }
+
+        @Override
+        public List<Alert> alerts() {
+            return List.of();
+        }
+
+        @Override
+        public List<Series.Point> history(Series series, Duration span, int pointsMax) {
+            return List.of(new Series.Point(0, 1));
+        }
+
+        @Override
+        public Scrape metrics(String accept) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        signIn(Role.CLUSTER);
+        cluster.addUsers(Stream.of("ann@example.org", "bob@example.net"));
+        listener = new HttpServer(List.of(new Console(cluster, operations, new OneTrouble(), _ -> caller)))
+                .listenOnLoopback();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        caller = Optional.empty();
+        http.shutdownNow();
+        listener.close();
+    }
+
+    @Test
+    void nothingIsShownOrDoneWithoutSigningIn() throws Exception {
+        caller = Optional.empty();
+        for (String path : List.of(
+                "/", "/nodes", "/people", "/people/export", "/addresses", "/trace?q=a", "/quarantine", "/live")) {
+            assertThat(get(path).headers().firstValue("Location")).as(path).hasValue("/sign-in");
+        }
+        assertThat(post("/do", "operation=move&then=/").headers().firstValue("HX-Redirect"))
+                .hasValue("/sign-in");
+        assertThat(operations.calls).isEmpty();
+    }
+
+    @Test
+    void whatARoleMayNotDoIsNotOffered() throws Exception {
+        assertThat(page("/servers/vs1")).contains("/do", "/move");
+        signIn(Role.READ_ONLY);
+        for (String path : CLUSTER_PAGES) {
+            assertThat(page(path)).doesNotContain("/do", "/move", "/drain", "/quarantine");
+        }
+        signIn(Role.HELP_DESK);
+        for (String path : CLUSTER_PAGES) {
+            assertThat(get(path).statusCode()).as(path).isEqualTo(403);
+        }
+        assertThat(get("/").headers().firstValue("Location")).hasValue("/people");
+        assertThat(page("/people/user?address=ann@example.org"))
+                .contains("user password")
+                .doesNotContain("user remove", "/nodes");
+    }
+
+    @Test
+    void aDomainsAdministratorSeesNoOtherDomain() throws Exception {
+        cluster.submit(new Command.AddAlias("sales@example.net", List.of("ann@example.org")));
+        for (String path : List.of(
+                "/people", "/people/add", "/people/user?address=ann@example.org", "/addresses", "/addresses/domains")) {
+            signIn(Role.CLUSTER);
+            assertThat(page(path)).contains("example.net");
+            signIn(Role.DOMAIN, "example.org");
+            assertThat(page(path)).doesNotContain("example.net");
+        }
+        assertThat(get("/people/user?address=bob@example.net").statusCode()).isEqualTo(403);
+        assertThat(get("/addresses/list?address=all@example.net").statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void strangersTextStaysText() throws Exception {
+        cluster.apply(new Event.NodeDown("n4", HOSTILE));
+        for (String path : List.of(
+                "/",
+                "/events",
+                "/nodes/n4",
+                "/queue",
+                "/quarantine",
+                Text.url("/trace", "q", HOSTILE),
+                Text.url("/people/user", "address", HOSTILE))) {
+            assertThat(get(path).body()).as(path).contains(ESCAPED).doesNotContain("<img src=x");
+        }
+        assertThat(post("/people/import", "file=eA").body()).contains(ESCAPED).doesNotContain("<img src=x", "Apply");
+        var refused = post("/do", "operation=user+remove&then=/");
+        assertThat(refused.statusCode()).isEqualTo(409);
+        assertThat(refused.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/plain");
+    }
+
+    @Test
+    void usersArePagedAndFound() throws Exception {
+        cluster.submit(new Command.AddDomain("xn--mller-kva.example"));
+        cluster.addUsers(IntStream.range(100, 220).mapToObj(n -> "u" + n + "@xn--mller-kva.example"));
+        assertThat(page("/people?page=-1")).contains("1–50 of 122", "Next").doesNotContain("Previous");
+        assertThat(page("/people?q=M%C3%9CLLER&page=99"))
+                .contains("101–120 of 120", "u219@müller.example", "page=2")
+                .doesNotContain("u199", "Next");
+        assertThat(page("/people?q=nobody")).contains("Nothing matches");
+    }
+
+    @Test
+    void aFormRunsItsOperationAndStaysInTheConsole() throws Exception {
+        for (String away : List.of("", "//example.com", "/%5Cexample.com", "https://example.com", "/%09/example.com")) {
+            assertThat(post("/do", "operation=move&then=" + away).statusCode())
+                    .as(away)
+                    .isEqualTo(400);
+        }
+        var done = post("/do", "operation=list+add&then=/people&list=+all+&owner=&member[]=ann,+bob;&password=+p+");
+        assertThat(operations.calls)
+                .containsExactly("list add {list=\"all\", member=[\"ann\",\"bob\"], password=\" p \"}");
+        String notice = done.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+        assertThat(send(request("/people").header("Cookie", notice)).body()).contains("Added ", ESCAPED);
+    }
+
+    @Test
+    void aMoveShowsHowFarItIs() throws Exception {
+        assertThat(page("/servers/vs1/move")).contains("Move to n4").doesNotContain("Move to n2");
+        cluster.submit(new Command.Move("vs1", "n4"));
+        assertThat(page("/servers/vs1")).contains("vs1 is moving to n4", "aria-current=\"step\">n4 takes over");
+    }
+
+    @Test
+    @Timeout(90)
+    void theStreamTellsTheVersionAndEndsWithTheSession() throws Exception {
+        try (Stream<String> lines = http.send(request("/live").build(), HttpResponse.BodyHandlers.ofLines())
+                .body()) {
+            var events = lines.filter(line -> !line.isEmpty()).iterator();
+            assertThat(events.next()).isEqualTo("data: " + Assets.VERSION);
+            caller = Optional.empty();
+            cluster.apply(new Event.NodeDown("n4", "silent"));
+            events.forEachRemaining(event -> assertThat(event).endsWith(Assets.VERSION));
+        }
+    }
+
+    private void signIn(Role role, String... domains) {
+        caller = Optional.of(new Caller("admin@example.org", role, List.of(domains), "127.0.0.1"));
+    }
+
+    private String page(String path) throws Exception {
+        HttpResponse<String> response = get(path);
+        assertThat(response.statusCode()).as(path).isEqualTo(200);
+        return response.body();
+    }
+
+    private HttpResponse<String> get(String path) throws Exception {
+        return send(request(path));
+    }
+
+    private HttpResponse<String> post(String path, String form) throws Exception {
+        return send(request(path).header("HX-Request", "true").POST(HttpRequest.BodyPublishers.ofString(form)));
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + listener.address().getPort() + path))
+                .timeout(Wait.PATIENCE);
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+}

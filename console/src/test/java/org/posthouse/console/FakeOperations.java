@@ -1,0 +1,97 @@
+package org.posthouse.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.Operation;
+import org.posthouse.admin.Operations;
+import org.posthouse.admin.Permission;
+import org.posthouse.admin.Problem;
+import org.posthouse.admin.Task;
+import org.posthouse.transport.QueueView;
+
+/// Notes what is run. Its messages have [#HOSTILE] wherever a stranger chooses the text.
+final class FakeOperations implements Operations {
+    static final String HOSTILE = "\"'><img src=x onerror=alert(1)>";
+
+    final List<String> calls = new CopyOnWriteArrayList<>();
+
+    @Override
+    public Operation named(String name) {
+        Permission needed = name.equals("user password")
+                ? Permission.RESET_PASSWORD
+                : name.startsWith("user") ? Permission.MANAGE_PEOPLE : Permission.MANAGE_CLUSTER;
+        return new Operation(name, "", needed, true, false, List.of());
+    }
+
+    @Override
+    public JsonNode run(Caller caller, String name, ObjectNode arguments) {
+        calls.add(name + " "
+                + new TreeMap<>(
+                        arguments.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
+        List<String> several = List.of(HOSTILE);
+        return FakeCluster.JSON.valueToTree(
+                switch (name) {
+                    case "queue list" ->
+                        List.of(new QueueView.Message(
+                                "vs1",
+                                "a1",
+                                HOSTILE,
+                                5000,
+                                0,
+                                false,
+                                List.of(new QueueView.Recipient(HOSTILE, HOSTILE, HOSTILE, 90))));
+                    case "trace" ->
+                        List.of(new MailPages.Traced(
+                                "a1",
+                                HOSTILE,
+                                List.of(new MailPages.Traced.Step(0, "n1", "deferred", HOSTILE, several))));
+                    case "quarantine list" ->
+                        List.of(Map.of(
+                                "id",
+                                "a1",
+                                "virtualServer",
+                                "vs1",
+                                "kind",
+                                "virus",
+                                "from",
+                                HOSTILE,
+                                "subject",
+                                HOSTILE,
+                                "reason",
+                                HOSTILE,
+                                "recipients",
+                                several));
+                    case "user import" ->
+                        new ImportPages.Plan(
+                                1, 0, 0, 1, List.of(new ImportPages.Plan.Row(2, HOSTILE, "error", several)), several);
+                    case "user remove" -> throw new Problem(409, "there is no user " + HOSTILE);
+                    default -> Map.of("done", true, "message", "added " + HOSTILE);
+                });
+    }
+
+    @Override
+    public List<Operation> all() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Task start(Caller caller, String name, ObjectNode arguments) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Task task(Caller caller, String id) {
+        throw new Problem(404, "there is no such task");
+    }
+
+    @Override
+    public List<Task> tasks(Caller caller) {
+        return List.of();
+    }
+}
