@@ -474,6 +474,12 @@ public final class NodeAgent implements AutoCloseable {
         return parts.cluster.replica().image();
     }
 
+    /// Tells a listener, which returns at once, of this image and each later one.
+    public void onImage(Consumer<ClusterImage> listener) {
+        listener.accept(image());
+        parts.cluster.replica().listen(listener);
+    }
+
     /// The image by a linearizable read: as it was at some instant after the call, or newer.
     ///
     /// @throws IOException if the cluster group does not answer in time (no quorum)

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.posthouse.certificates.KeyChoice;
 import org.posthouse.certificates.ShownCertificate;
 import org.posthouse.cluster.Acme;
+import org.posthouse.monitoring.Trouble;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
 import org.posthouse.wire.Opening;
@@ -137,19 +138,26 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
     }
 
     /// For `status`.
-    List<Troubles.Trouble> troubles(long now) {
+    List<Trouble> troubles(long now) {
         Map<String, Set<String>> owners = new TreeMap<>();
         ports.forEach(port -> fault(port, now).ifPresent(fault -> owners.computeIfAbsent(fault, _ -> new TreeSet<>())
                 .add(port.owner())));
-        List<Troubles.Trouble> all = new ArrayList<>();
+        List<Trouble> all = new ArrayList<>();
         String means = "Mail programs refuse a certificate that has expired or lacks their server's name.";
         String remedy = acme.isPresent()
                 ? "See 'posthouse certificate show', and that machine's log."
                 : "Replace tls/server.pem and server.key there, or use 'posthouse certificate request'.";
-        owners.forEach((fault, who) -> all.add(new Troubles.Trouble(
-                "The certificate shown by " + String.join(", ", who) + " " + fault, 0, means, remedy)));
+        owners.forEach((fault, who) -> all.add(new Trouble(
+                "certificate",
+                fault.startsWith("expired") ? Trouble.Severity.CRITICAL : Trouble.Severity.WARNING,
+                "The certificate shown by " + String.join(", ", who) + " " + fault,
+                0,
+                means,
+                remedy)));
         for (Failure failure : failures()) {
-            all.add(new Troubles.Trouble(
+            all.add(new Trouble(
+                    "acme",
+                    Trouble.Severity.WARNING,
                     failure.text(),
                     0,
                     means,

@@ -91,6 +91,7 @@ final class FrontEndProcess {
                         .clients(access.listener(), access.through()),
                 identity);
         running.complete(started);
+        Readings.offer(setup.name(), started.services());
         Renewal _ = Renewal.start(identity, setup.authority(), started::nodes);
         return started;
     }

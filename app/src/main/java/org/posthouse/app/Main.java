@@ -60,6 +60,7 @@ public final class Main implements Runnable {
             ScanningCommand.class,
             CertificateCommand.class,
             MetricsCommand.class,
+            AlertCommand.class,
             NodeCommand.class,
             ServerCommand.class,
             FrontEndCommand.class,

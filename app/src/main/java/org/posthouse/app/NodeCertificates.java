@@ -1,9 +1,7 @@
 package org.posthouse.app;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -49,8 +47,6 @@ final class NodeCertificates implements Renewer.Cluster, Distributor.Source, Key
     /// After its start a node does not know yet which front ends there are.
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
-    private static final int ADDRESSES_MAX = 4;
-
     private final NodeSetup setup;
     private final NodeAgent agent;
     private final Secrets secrets;
@@ -83,7 +79,8 @@ final class NodeCertificates implements Renewer.Cluster, Distributor.Source, Key
     ///
     /// @param listen the address of virtual servers that have none of their own
     void start(String listen) {
-        Renewer renewer = new Renewer(this, this, this::connect, dns, hook, InstantSource.system());
+        Renewer renewer =
+                new Renewer(this, this, new HostDialer(dns, dialer)::connect, dns, hook, InstantSource.system());
         long settled = System.nanoTime() + SETTLING.toNanos();
         Repeating.start("certificate-renewal", () -> {
             if (agent.coordinates() && System.nanoTime() - settled > 0) {
@@ -123,25 +120,12 @@ final class NodeCertificates implements Renewer.Cluster, Distributor.Source, Key
         return all;
     }
 
-    private Socket connect(String host, int port) throws IOException {
-        List<InetAddress> addresses = HostNames.address(host.equals("localhost") ? "127.0.0.1" : host)
-                .map(List::of)
-                .orElseGet(() -> dns.addresses(host).records().reversed()); // IPv4 first
-        IOException last = new IOException("the cluster's name-servers tell no address of it");
-        for (InetAddress address : addresses.stream().limit(ADDRESSES_MAX).toList()) {
-            try {
-                return dialer.open(new InetSocketAddress(address, port), DEADLINE)
-                        .socket();
-            } catch (IOException e) {
-                last = e;
-            }
-        }
-        throw last;
+    CertificateReport report() {
+        return CertificateReport.of(acme(), table.all());
     }
 
     private List<MailCheck> checks() {
-        List<MailCheck> checks =
-                new ArrayList<>(CertificateReport.of(acme(), table.all()).checks(System.currentTimeMillis()));
+        List<MailCheck> checks = new ArrayList<>(report().checks(System.currentTimeMillis()));
         acme().request()
                 .filter(Acme.Request::dns)
                 .flatMap(_ -> hook.missing())
@@ -152,7 +136,7 @@ final class NodeCertificates implements Renewer.Cluster, Distributor.Source, Key
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return Reports.JSON.writeValueAsBytes(CertificateReport.of(acme(), table.all()));
+        return Reports.JSON.writeValueAsBytes(report());
     }
 
     @Override

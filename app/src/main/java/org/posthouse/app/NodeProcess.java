@@ -44,6 +44,7 @@ import org.posthouse.smtp.IncomingService;
 import org.posthouse.smtp.Quotas;
 import org.posthouse.smtp.ServerScanner;
 import org.posthouse.smtp.SpoolSpace;
+import org.posthouse.transport.DirectMail;
 import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
@@ -81,6 +82,7 @@ final class NodeProcess {
     private final Quarantines quarantines = new Quarantines(new AgentCluster(agent));
     private NodeCertificates certificates; // once it has started
     private ContentScanners scanners; // the same
+    private NodeMonitoring monitoring; // the same
 
     /// What differs under a third-party cluster service.
     ///
@@ -132,6 +134,7 @@ final class NodeProcess {
     private NodeAgent startAsProcess() throws IOException {
         NodeAgent started = start();
         certificates.start(listen());
+        monitoring.start();
         new TraceKeeper(setup.name(), Optional.of(trace), new AgentCluster(agent)::links).start();
         return started;
     }
@@ -196,10 +199,24 @@ final class NodeProcess {
         new ProbeService(setup, started, listen(), way, egress.dialer()).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
         certificates.register(services);
+        var alerting = AlertChannels.orDirect(egress.dialer());
+        var direct =
+                new DirectMail(() -> image(started), directory.redirects(), ways(mail), way, alerting, signing::of);
+        monitor(services, mail, pop3, new AlertChannels(started, secrets, direct));
         keys.learnFrom(() -> started.links().standing());
         Renewal _ =
                 Renewal.start(identity, setup.authority(), () -> started.links().standing());
         return started;
+    }
+
+    private void monitor(LinkServices services, MailServices mail, Pop3Type pop3, AlertChannels channels) {
+        Readings readings = new Readings(
+                setup.name(),
+                agent.join(),
+                quarantines,
+                () -> mail.sessions().size() + pop3.sessions().count());
+        monitoring = new NodeMonitoring(setup, agent.join(), readings, certificates, channels);
+        monitoring.register(services);
     }
 
     private List<ResourceType<ServiceContext>> types(MailServices mail, Pop3Type pop3, TransportType transport) {

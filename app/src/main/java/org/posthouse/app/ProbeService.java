@@ -68,13 +68,8 @@ record ProbeService(NodeSetup setup, NodeAgent agent, String listen, OutgoingWay
                 .run(sends ? List.of(Topic.values()) : List.of(Topic.RELAY));
     }
 
-    /// A name that mail leaves with, where no front end gives its own.
     private String helo() {
-        return SendingAddresses.of(agent.image(), agent.status()).stream()
-                .map(SendingAddresses.Source::helo)
-                .filter(helo -> !helo.isEmpty())
-                .findFirst()
-                .orElse(setup.name());
+        return SendingAddresses.helo(agent).orElse(setup.name());
     }
 
     @Override

@@ -6,8 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A job in the background, done every two seconds for as long as the process lives.
-
+/// A job in the background, repeated for as long as the process lives.
 final class Repeating {
     private static final Logger LOG = LoggerFactory.getLogger(Repeating.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -18,12 +17,17 @@ final class Repeating {
 
     private Repeating() {}
 
-    /// A failure is logged once for each reason.
+    /// Every two seconds.
     static void start(String name, Job job) {
+        start(name, PAUSE, job);
+    }
+
+    /// A failure is logged once for each reason.
+    static void start(String name, Duration pause, Job job) {
         Thread.ofPlatform().daemon().name(name).start(() -> {
             String last = "";
             while (true) {
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(pause.toNanos());
                 try {
                     job.run();
                     last = "";

@@ -3,7 +3,9 @@ package org.posthouse.app;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
@@ -11,6 +13,14 @@ import org.posthouse.cluster.VirtualServer;
 /// From where other mail servers see this cluster's mail come: what SPF and reverse DNS have to name.
 final class SendingAddresses {
     private SendingAddresses() {}
+
+    /// A name that mail leaves with, where no front end gives its own.
+    static Optional<String> helo(NodeAgent agent) {
+        return of(agent.image(), agent.status()).stream()
+                .map(Source::helo)
+                .filter(helo -> !helo.isEmpty())
+                .findFirst();
+    }
 
     /// @param address as the cluster knows it: a node's may be a name, and that of a front end that listens on all of
     ///     its machine's is `0.0.0.0`

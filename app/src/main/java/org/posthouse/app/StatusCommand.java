@@ -1,12 +1,12 @@
 package org.posthouse.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.posthouse.monitoring.NagiosCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +41,11 @@ final class StatusCommand implements Callable<Integer> {
     private boolean check;
 
     @Option(
+            names = "--nagios",
+            description = "Check as a Nagios plug-in: exit with 0 (OK), 1 (warning), 2 (critical) or 3 (unknown).")
+    private boolean nagios;
+
+    @Option(
             names = "--wait",
             paramLabel = "SECONDS",
             description = "Wait up to this long for the cluster to be healthy; exit with status 3 if it is not.")
@@ -56,17 +61,33 @@ final class StatusCommand implements Callable<Integer> {
                     spec.commandLine(), "--wait takes 1 to " + WAIT_MAX_SECONDS + " seconds, not " + wait);
         }
         PrintWriter out = spec.commandLine().getOut();
+        if (nagios) {
+            NagiosCheck result = nagiosCheck();
+            out.append(result.text()).flush();
+            return result.exitStatus();
+        }
         try (ClusterControl control = ClusterControl.open(dir.open())) {
-            JsonNode status = wait == null ? control.status() : awaitWell(control, Duration.ofSeconds(wait));
-            CertificateReport.addTo((ObjectNode) status, control);
-            long now = System.currentTimeMillis();
-            List<Troubles.Trouble> troubles = Troubles.of(status, now);
-            ((ObjectNode) status).set("troubles", Reports.JSON.valueToTree(troubles));
-            out.print(json ? status.toPrettyString() + "\n" : StatusText.of(status, now));
+            JsonNode status = ask(control);
+            out.print(json ? status.toPrettyString() + "\n" : StatusText.of(status, System.currentTimeMillis()));
             out.flush();
             boolean asked = check || wait != null;
-            boolean wrong = !well(status) || (check && !troubles.isEmpty());
+            boolean wrong = !well(status) || (check && !status.path("troubles").isEmpty());
             return asked && wrong ? DEGRADED : 0;
+        }
+    }
+
+    private JsonNode ask(ClusterControl control) throws IOException, InterruptedException {
+        return NodeMonitoring.complete(
+                wait == null ? control.status() : awaitWell(control, Duration.ofSeconds(wait)), control);
+    }
+
+    private NagiosCheck nagiosCheck() throws InterruptedException {
+        try (ClusterControl control = ClusterControl.open(dir.open())) {
+            return NagiosCheck.of(ask(control));
+        } catch (ClusterControl.NoAnswerException e) {
+            return NagiosCheck.unreachable(e.getMessage());
+        } catch (IOException | RuntimeException e) {
+            return NagiosCheck.unknown(Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
     }
 

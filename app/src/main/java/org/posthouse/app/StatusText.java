@@ -10,8 +10,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.posthouse.app.Troubles.Trouble;
 import org.posthouse.cluster.SharedStorage;
+import org.posthouse.monitoring.Trouble;
 
 /// The status for people, 80 columns wide: what is wrong, then tables.
 final class StatusText {

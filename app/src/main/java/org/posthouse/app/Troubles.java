@@ -1,6 +1,10 @@
 package org.posthouse.app;
 
+import static org.posthouse.monitoring.Trouble.Severity.CRITICAL;
+import static org.posthouse.monitoring.Trouble.Severity.WARNING;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,21 +15,20 @@ import java.util.stream.StreamSupport;
 import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.EngineHealth;
 import org.posthouse.cluster.Providers;
+import org.posthouse.monitoring.Activity;
+import org.posthouse.monitoring.Monitor;
+import org.posthouse.monitoring.Trouble;
 import org.posthouse.wire.Authority;
 
 /// What is wrong with a cluster, by its status, for whoever was woken by it: what, since when, what users notice of it,
 /// and what to do. What keeps mail from users comes first.
 final class Troubles {
+    private static final String TAKEN_OFFLINE = "operator took it offline";
+    private static final int CRITICAL_DAYS = 7;
+
     private final JsonNode status;
     private final long now;
     private final List<Trouble> all = new ArrayList<>();
-
-    /// One thing that is wrong.
-    ///
-    /// @param since milliseconds since 1970; 0 if that is not known
-    /// @param means for users
-    /// @param remedy what to do
-    record Trouble(String what, long since, String means, String remedy) {}
 
     private Troubles(JsonNode status, long now) {
         this.status = status;
@@ -43,10 +46,16 @@ final class Troubles {
         troubles.disks();
         troubles.nodes();
         troubles.frontEnds();
+        troubles.all.addAll(Activity.in(status).troubles());
         troubles.providers();
         troubles.certificates();
         troubles.all.addAll(CertificateReport.in(status).troubles(now));
         return List.copyOf(troubles.all);
+    }
+
+    /// Lists a status' troubles in it.
+    static ObjectNode addTo(ObjectNode status) {
+        return status.set("troubles", Reports.JSON.valueToTree(of(status, System.currentTimeMillis())));
     }
 
     private static Stream<JsonNode> each(JsonNode array) {
@@ -75,6 +84,8 @@ final class Troubles {
         List<JsonNode> away =
                 down().stream().filter(node -> node.path("votes").asBoolean()).toList();
         all.add(new Trouble(
+                Monitor.NO_QUORUM,
+                CRITICAL,
                 "No majority: " + quorum.path("alive").asInt() + " of "
                         + quorum.path("voters").asInt() + " nodes that vote can be reached, "
                         + quorum.path("needed").asInt() + " are needed",
@@ -82,7 +93,7 @@ final class Troubles {
                         .mapToLong(node -> node.path("since").asLong())
                         .max()
                         .orElse(0),
-                "What is online below is served on. Nothing is taken over, and commands that change something fail.",
+                "What is online is served on. Nothing is taken over, and commands that change something fail.",
                 (away.isEmpty() ? "Look at the network between the nodes." : "Bring " + names(away) + " back.")
                         + " If a majority is lost for good: 'posthouse cluster recover' on a survivor."));
     }
@@ -96,18 +107,24 @@ final class Troubles {
                     switch (kind) {
                         case LDAP_AWAY ->
                             new Trouble(
+                                    "ldap-away",
+                                    WARNING,
                                     what,
                                     since,
                                     "Mail is delivered. Users whose password is cached log in ('posthouse ldap show').",
                                     "Bring a server back, or name another: 'posthouse ldap set --server URL'.");
                         case LDAP_HELD ->
                             new Trouble(
+                                    "ldap-held",
+                                    WARNING,
                                     what,
                                     since,
                                     "They keep their addresses, and can log in with cached passwords.",
                                     "See who: 'posthouse ldap sync --force --dry-run'. Then leave out --dry-run.");
                         case OIDC_AWAY ->
                             new Trouble(
+                                    "oidc-away",
+                                    WARNING,
                                     what,
                                     since,
                                     "Tokens are checked with the keys that were loaded last.",
@@ -123,6 +140,8 @@ final class Troubles {
             String reason = text(server, "reason");
             if (!state.equals("online")) {
                 all.add(new Trouble(
+                        "server-down:" + name,
+                        reason.contains(TAKEN_OFFLINE) ? WARNING : CRITICAL,
                         name + " is " + state + (reason.isEmpty() ? "" : ": " + reason),
                         server.path("since").asLong(),
                         means(state),
@@ -131,6 +150,8 @@ final class Troubles {
             for (JsonNode replica : server.path("replicas")) {
                 if (text(replica, "role").equals("failed")) {
                     all.add(new Trouble(
+                            "replica:" + name + "/" + text(replica, "node"),
+                            WARNING,
                             "The replica of " + name + " on " + text(replica, "node") + " is out of service",
                             0,
                             "Users notice nothing. The next loss may stop " + name + ".",
@@ -144,13 +165,15 @@ final class Troubles {
     private void engines() {
         for (JsonNode engine : status.path("engines")) {
             String server = text(engine, "virtualServer");
-            EngineHealth health = Reports.JSON.convertValue(engine.path("health"), EngineHealth.class);
+            EngineHealth health = health(engine);
             boolean served = each(status.path("virtualServers"))
                     .anyMatch(one -> text(one, "name").equals(server)
                             && text(one, "state").endsWith("online"));
             if (served && health.state() != EngineHealth.State.IN_SERVICE) {
                 String name = server + "/" + text(engine, "name");
                 all.add(new Trouble(
+                        "engine:" + name,
+                        covered(engine) ? WARNING : CRITICAL,
                         "Engine " + name + " is " + health.summary(),
                         health.since(),
                         health.state().scans()
@@ -160,6 +183,18 @@ final class Troubles {
                         remedy(name, health)));
             }
         }
+    }
+
+    private static EngineHealth health(JsonNode engine) {
+        return Reports.JSON.convertValue(engine.path("health"), EngineHealth.class);
+    }
+
+    /// Whether an engine of the same kind scans for its virtual server.
+    private boolean covered(JsonNode engine) {
+        return each(status.path("engines"))
+                .anyMatch(other -> text(other, "virtualServer").equals(text(engine, "virtualServer"))
+                        && text(other, "engine").equals(text(engine, "engine"))
+                        && health(other).state().scans());
     }
 
     private static String remedy(String engine, EngineHealth health) {
@@ -184,7 +219,7 @@ final class Troubles {
         List<JsonNode> missing = down().stream()
                 .filter(node -> List.of(reason.split("[^\\w.-]+")).contains(text(node, "name")))
                 .toList();
-        if (reason.contains("operator took it offline")) {
+        if (reason.contains(TAKEN_OFFLINE)) {
             return "posthouse group online " + name;
         }
         if (!missing.isEmpty()) {
@@ -199,6 +234,8 @@ final class Troubles {
             if (!address.path("held").asBoolean()) {
                 String trouble = text(address, "trouble");
                 all.add(new Trouble(
+                        "address:" + text(address, "address"),
+                        CRITICAL,
                         "No front end has " + text(address, "address") + (trouble.isEmpty() ? "" : ": " + trouble),
                         0,
                         "Whoever connects to it gets no answer.",
@@ -216,6 +253,8 @@ final class Troubles {
                         .anyMatch(server -> text(server, "owner").equals(text(node, "name")));
                 String free = Disk.bytes(disk.path("freeBytes").asLong()) + " free";
                 all.add(new Trouble(
+                        "disk:" + text(node, "name"),
+                        owns ? CRITICAL : WARNING,
                         text(node, "name") + ": disk " + trouble + ", "
                                 + (trouble.equals("full") ? free : text(disk, "reason")),
                         disk.path("since").asLong(),
@@ -243,6 +282,8 @@ final class Troubles {
         for (JsonNode node : down()) {
             String name = text(node, "name");
             all.add(new Trouble(
+                    "node-down:" + name,
+                    WARNING,
                     name + " is down" + (text(node, "state").equals("lost") ? ", and written off" : ""),
                     node.path("since").asLong(),
                     next,
@@ -252,6 +293,8 @@ final class Troubles {
         for (JsonNode node : status.path("nodes")) {
             if (text(node, "state").equals("joining")) {
                 all.add(new Trouble(
+                        "node-joining:" + text(node, "name"),
+                        WARNING,
                         text(node, "name") + " was admitted and has not been heard yet",
                         node.path("since").asLong(),
                         "Users notice nothing.",
@@ -260,6 +303,8 @@ final class Troubles {
         }
         if (down().isEmpty() && status.path("nodes").size() > 1) {
             reasons.forEach((name, reason) -> all.add(new Trouble(
+                    "no-failover:" + name,
+                    WARNING,
                     name + " does not survive the loss of its owner" + (reason.isEmpty() ? "" : ": " + reason),
                     0,
                     "Users notice nothing yet.",
@@ -272,13 +317,22 @@ final class Troubles {
         for (JsonNode frontEnd : status.path("frontEnds")) {
             if (text(frontEnd, "state").equals("down")) {
                 long silent = frontEnd.path("silentMillis").asLong();
-                all.add(new Trouble(
-                        "Front end " + text(frontEnd, "name") + " is down",
-                        silent > 0 ? now - silent : 0,
-                        "Its clients were cut; they reach the others, where they know or are led to them.",
-                        "Start it: 'posthouse front-end run' on its machine; its log says why it ended."));
+                frontEndDown(text(frontEnd, "name"), silent > 0 ? now - silent : 0);
             }
         }
+        Activity.in(status).missingFrontEnds(status).forEach(name -> frontEndDown(name, 0));
+    }
+
+    private void frontEndDown(String name, long since) {
+        boolean others = each(status.path("frontEnds"))
+                .anyMatch(one -> text(one, "state").equals("up"));
+        all.add(new Trouble(
+                "front-end-down:" + name,
+                others ? WARNING : CRITICAL,
+                "Front end " + name + " is down",
+                since,
+                "Its clients were cut; they reach the others, where they know or are led to them.",
+                "Start it: 'posthouse front-end run' on its machine; its log says why it ended."));
     }
 
     private void certificates() {
@@ -299,6 +353,8 @@ final class Troubles {
         if (!late.isEmpty()) {
             long days = Math.max(0, Duration.ofMillis(first - now).toDays());
             all.add(new Trouble(
+                    "cluster-certificates",
+                    days < CRITICAL_DAYS ? CRITICAL : WARNING,
                     "Certificates end in " + days + (days == 1 ? " day" : " days") + " and are not renewed: "
                             + String.join(", ", late),
                     0,

@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.posthouse.certificates.ShownCertificate;
 import org.posthouse.cluster.Acme;
+import org.posthouse.monitoring.StatusMetrics;
+import org.posthouse.monitoring.Trouble;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
 
@@ -23,7 +25,7 @@ class CertificateReportTest {
         CertificateReport report = CertificateReport.of(Acme.NONE, PORTS);
         assertThat(report.troubles(37 * DAY)).isEmpty();
         assertThat(report.troubles(38 * DAY))
-                .extracting(Troubles.Trouble::what)
+                .extracting(Trouble::what)
                 .containsExactly("The certificate shown by f1 expires 1970-02-15 00:00 UTC");
         assertThat(report.checks(38 * DAY))
                 .extracting(MailCheck::outcome)
@@ -40,11 +42,11 @@ class CertificateReportTest {
         });
         JsonNode status = Reports.JSON.valueToTree(Map.of("certificates", CertificateReport.of(acme, PORTS)));
         assertThat(Troubles.of(status, DAY))
-                .extracting(Troubles.Trouble::what)
+                .extracting(Trouble::what)
                 .containsExactly(
                         "The certificate shown by f1 is not the newest from ACME",
                         "ACME fails for old.example.org: no address");
-        assertThat(MetricsCommand.text(CertificateReport.in(status)).lines().filter(line -> !line.startsWith("#")))
+        assertThat(StatusMetrics.of(status, "").body().lines().filter(line -> line.matches("posthouse_(tls|acme)_.*")))
                 .containsExactly(
                         "posthouse_tls_handshake_success{owner=\"f1\",service=\"smtp\",port=\"25\"} 1",
                         "posthouse_tls_handshake_success{owner=\"f2\",service=\"im\\\"ap\",port=\"143\"} 0",

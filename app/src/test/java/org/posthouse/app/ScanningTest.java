@@ -19,6 +19,7 @@ import org.posthouse.agent.NodeTest;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.HistoryEntry;
 import org.posthouse.frontend.FrontEnd;
+import org.posthouse.monitoring.Trouble;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
 import org.posthouse.testkit.FreePorts;
@@ -142,7 +143,7 @@ class ScanningTest {
                 .contains("held back", "EICAR");
         assertThat(send(OWNER, "fine", ANN)).isEqualTo(451);
         assertThat(Troubles.of(control.status(), 0))
-                .extracting(Troubles.Trouble::what)
+                .extracting(Trouble::what)
                 .anyMatch(what -> what.startsWith("Engine vs1/blind is held back on n1"));
         assertThat(control.image().history())
                 .extracting(HistoryEntry::text)

@@ -1,6 +1,8 @@
 package org.posthouse.monitoring;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Locale;
 
 /// Something that needs a person, as `status`, the console and alerts tell it.
@@ -22,6 +24,11 @@ public record Trouble(String id, Severity severity, String what, long since, Str
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /// Those that a status lists.
+    public static List<Trouble> in(JsonNode status) {
+        return List.of(Json.MAPPER.convertValue(status.get("troubles"), Trouble[].class));
     }
 
     /// The id without what it concerns.

@@ -195,11 +195,13 @@ public final class Quarantine {
         verdicts.expire();
     }
 
-    Usage usage() {
+    /// What it holds.
+    public Usage usage() {
         return store.usage(USER);
     }
 
-    boolean full() {
+    /// Whether it takes no more.
+    public boolean full() {
         Usage used = usage();
         return used.bytes() >= settings().bytesMax() || used.messages() >= MESSAGES_MAX;
     }
@@ -212,7 +214,8 @@ public final class Quarantine {
         return store;
     }
 
-    QuarantineSettings settings() {
+    /// As they are at present.
+    public QuarantineSettings settings() {
         return settings.get();
     }
 

@@ -7,11 +7,15 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Queued;
+import org.posthouse.wire.Counters;
 
 /// Where the steps of messages are told, from the door to a mailbox or another server's answer. Like a log it is one
 /// for the process, and never holds mail up: a step costs one object in a bounded queue, from which another thread
 /// takes.
 public final class Trace {
+    /// Steps so far; those of delivery count once for each recipient.
+    public static final Counters<Event> COUNTS = new Counters<>(Event.class);
+
     private static final int WAITING_MAX = 20_000;
     private static final int RECIPIENTS_MAX = 20;
     private static final BlockingQueue<Step> WAITING = new LinkedBlockingQueue<>(WAITING_MAX);
@@ -73,6 +77,12 @@ public final class Trace {
     }
 
     static void note(long millis, String id, Event event, String sender, List<String> recipients, String text) {
+        COUNTS.add(
+                event,
+                switch (event) {
+                    case DELIVERED, SENT, DEFERRED, FAILED -> recipients.size();
+                    default -> 1;
+                });
         for (int from = 0; from == 0 || from < recipients.size(); from += RECIPIENTS_MAX) {
             List<String> some =
                     List.copyOf(recipients.subList(from, Math.min(recipients.size(), from + RECIPIENTS_MAX)));

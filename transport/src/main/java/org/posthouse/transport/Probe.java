@@ -64,7 +64,7 @@ public final class Probe {
         }
     }
 
-    private static Iterator<Hop> hops(WayOut way, String name, String domain) {
+    static Iterator<Hop> hops(WayOut way, String name, String domain) {
         String ascii = Route.inAscii(domain);
         Optional<WayOut.Connector> connector;
         try {
@@ -81,7 +81,7 @@ public final class Probe {
                 .hops(ascii, way, connector.get(), Router.Wish.NONE);
     }
 
-    private static Conversation open(Dialer dialer, Connections.Place place, String name, SocketDeadline deadline)
+    static Conversation open(Dialer dialer, Connections.Place place, String name, SocketDeadline deadline)
             throws IOException {
         return Handshake.open(
                 (address, _) -> {

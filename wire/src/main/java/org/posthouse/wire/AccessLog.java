@@ -9,6 +9,9 @@ import org.slf4j.LoggerFactory;
 /// One line for each log-in and each accepted message, where the client is connected, for fail2ban and the like
 /// (docs/access.md). Fields keep their order, and what a stranger chooses comes last, quoted.
 public final class AccessLog {
+    /// Log-ins so far.
+    public static final Counters<Result> LOGINS = new Counters<>(Result.class);
+
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
 
     private AccessLog() {}
@@ -31,6 +34,7 @@ public final class AccessLog {
     /// @param mechanism one that is known here
     /// @param user the address of who is logged in, else what the client said
     public static void login(Result result, Duplex client, String service, String mechanism, String user) {
+        LOGINS.add(result, 1);
         LOG.info(
                 "login result={} {} mechanism={} user={}",
                 result.name().toLowerCase(Locale.ROOT),

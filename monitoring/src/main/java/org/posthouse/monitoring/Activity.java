@@ -1,0 +1,73 @@
+package org.posthouse.monitoring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What monitoring adds to a status, as its field `activity`.
+///
+/// @param processes those that answered
+/// @param frontEnds all that should run, also those that have long been silent
+public record Activity(List<Reading> processes, List<String> frontEnds) {
+    public static final String FIELD = "activity";
+
+    /// A few late messages are normal: some domain is always down.
+    private static final int LATE_MESSAGES_MIN = 10;
+
+    /// Empty for the status of an earlier release.
+    public static Activity in(JsonNode status) {
+        return status.hasNonNull(FIELD)
+                ? Json.MAPPER.convertValue(status.get(FIELD), Activity.class)
+                : new Activity(List.of(), List.of());
+    }
+
+    /// By name, and each once, though two nodes may claim one during a failover.
+    SortedMap<String, Reading.Server> servers() {
+        SortedMap<String, Reading.Server> servers = new TreeMap<>();
+        processes.forEach(process -> process.servers().forEach(server -> servers.put(server.name(), server)));
+        return servers;
+    }
+
+    /// The front ends that a status has ceased to list.
+    public List<String> missingFrontEnds(JsonNode status) {
+        List<String> listed = status.path("frontEnds").findValuesAsText("name");
+        return frontEnds.stream().filter(name -> !listed.contains(name)).toList();
+    }
+
+    /// Those of queues and quarantines.
+    public List<Trouble> troubles() {
+        List<Trouble> all = new ArrayList<>();
+        servers().forEach((name, server) -> {
+            if (server.quarantine().full()) {
+                all.add(new Trouble(
+                        "quarantine-full:" + name,
+                        Trouble.Severity.WARNING,
+                        "The quarantine of " + name + " is full",
+                        0,
+                        "Mail that is to be quarantined is deferred. Other mail flows.",
+                        "Make room with 'posthouse quarantine delete', or raise the setting quarantine-size-max."));
+            }
+            if (server.queue().late() >= LATE_MESSAGES_MIN) {
+                all.add(new Trouble(
+                        "queue-late:" + name,
+                        Trouble.Severity.WARNING,
+                        server.queue().late() + " messages have been in the queue of " + name + " for over an hour",
+                        0,
+                        "Their recipients do not have them yet.",
+                        "'posthouse queue list' says why. Remove the cause, then 'posthouse queue retry'."));
+            }
+            if (server.queue().held() > 0) {
+                all.add(new Trouble(
+                        "queue-held:" + name,
+                        Trouble.Severity.WARNING,
+                        "Mail is held in the queue of " + name,
+                        0,
+                        "It does not leave. Unless an operator held it, an account is over its sending limit.",
+                        "See 'posthouse queue list', then release or delete it."));
+            }
+        });
+        return all;
+    }
+}

@@ -1,0 +1,67 @@
+package org.posthouse.monitoring;
+
+import java.util.List;
+import java.util.Locale;
+
+/// Every exported metric with its help and labels. Names that end in `TOTAL` are counters, the others gauges. No label
+/// names a user, a domain or a client.
+enum Metric {
+    TROUBLES("Problems that posthouse status lists.", "severity"),
+    QUORUM("Whether a majority of the voting nodes can be reached."),
+    VOTERS("Nodes that vote."),
+    VOTERS_UP("Voting nodes that can be reached."),
+    NODE_UP("Whether the node is up.", "node"),
+    NODE_COORDINATOR("Whether the node is the coordinator.", "node"),
+    DISK_FREE_BYTES("Free space on the node's disk.", "node"),
+    DISK_SIZE_BYTES("Size of the node's disk.", "node"),
+    DISK_HEALTHY("Whether the disk is neither full, read-only, failing nor slow.", "node"),
+    SERVER_ONLINE("Whether the virtual server is fully online.", "server"),
+    SERVER_OWNER("1 for the node that owns the virtual server.", "server", "node"),
+    SERVER_SURVIVES_OWNER_LOSS("Whether the virtual server could fail over now.", "server"),
+    REPLICA_UP("Whether the replica is in service.", "server", "node"),
+    REPLICA_LAG_ENTRIES("Committed log entries that the replica has not applied.", "server", "node"),
+    FAILOVERS_TOTAL("Virtual servers that the node took over unplanned.", "process"),
+    FRONT_END_UP("Whether the front end is up.", "front_end"),
+    FRONT_END_CONNECTIONS("Client connections at the front end.", "front_end"),
+    PUBLIC_ADDRESS_UP("Whether a front end holds the address.", "address"),
+    PROCESS_START_TIMESTAMP_SECONDS("When the node or front end started.", "process"),
+    SESSIONS("IMAP and POP3 sessions on the node.", "process"),
+    LOGINS_TOTAL("Logins by IMAP, POP3 and SMTP.", "process", "result"),
+    MESSAGES_ACCEPTED_TOTAL("Messages accepted by SMTP.", "process"),
+    MESSAGES_REFUSED_TOTAL("Senders, recipients and messages refused or deferred by SMTP.", "process"),
+    MESSAGES_SCANNED_TOTAL("Messages scanned on arrival.", "process"),
+    MESSAGES_QUARANTINED_TOTAL("Messages put into quarantine.", "process"),
+    DELIVERIES_TOTAL(
+            "Recipients delivered to a mailbox, sent to another server, deferred or failed.", "process", "result"),
+    QUEUE_MESSAGES("Messages in the queue.", "server"),
+    QUEUE_BYTES("Size of the messages in the queue.", "server"),
+    QUEUE_HELD_MESSAGES("Messages held by an operator or the sending limit.", "server"),
+    QUEUE_LATE_MESSAGES("Messages that are not held and have waited for over an hour.", "server"),
+    QUEUE_OLDEST_AGE_SECONDS("Age of the oldest message that is not held.", "server"),
+    ENGINE_UP("Whether the engine scans.", "server", "engine"),
+    ENGINE_OUTDATED("Whether the engine's signatures are old.", "server", "engine"),
+    QUARANTINE_MESSAGES("Messages in quarantine.", "server"),
+    QUARANTINE_BYTES("Size of the messages in quarantine.", "server"),
+    QUARANTINE_LIMIT_BYTES("Size at which the quarantine is full.", "server"),
+    QUARANTINE_FULL("Whether mail that is to be quarantined is deferred.", "server"),
+    CLUSTER_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("When the certificate for links in the cluster expires.", "process"),
+    TLS_HANDSHAKE_SUCCESS("Whether the last TLS handshake with the port succeeded.", "owner", "service", "port"),
+    TLS_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS(
+            "When the certificate that the port showed expires.", "owner", "service", "port"),
+    ACME_FAILURES("Failed tries in a row, of the name that has the most.");
+
+    final String help;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    // List.of is immutable.
+    final List<String> labels;
+
+    Metric(String help, String... labels) {
+        this.help = help;
+        this.labels = List.of(labels);
+    }
+
+    String exported() {
+        return "posthouse_" + name().toLowerCase(Locale.ROOT);
+    }
+}

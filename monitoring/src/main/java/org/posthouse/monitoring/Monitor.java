@@ -1,0 +1,149 @@
+package org.posthouse.monitoring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+
+/// Monitoring on one node. In each round, the node in charge records history, decides alerts and sends notices. That
+/// is the coordinator, or without one the first node that answers.
+public final class Monitor implements Monitoring {
+    /// Between rounds.
+    public static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /// The id of the only trouble that a minority reports: all else may be well on the other side.
+    public static final String NO_QUORUM = "no-quorum";
+
+    private static final int ROUNDS_PER_HISTORY_SAVE = 6;
+
+    private final Node node;
+    private final History history;
+    private final AlertLog log;
+    private final Alerts alerts;
+    private final Notifier notifier;
+    private final Sampler sampler = new Sampler();
+    private long saves;
+
+    /// The node that it runs on.
+    public interface Node {
+        String name();
+
+        /// As `status --json` prints it.
+        JsonNode status();
+
+        /// Its `cluster` and `nodes` at least, at less cost.
+        JsonNode membership();
+
+        /// The standing links to other nodes.
+        List<Link> peers();
+
+        /// To all receivers.
+        List<Channel> channels();
+    }
+
+    /// @param senders runs each attempt to send a notice
+    public Monitor(Node node, Path folder, Executor senders, InstantSource clock) {
+        this.node = node;
+        this.history = new History(folder.resolve("history"), clock);
+        this.log = new AlertLog(folder.resolve("alerts"));
+        this.alerts = new Alerts(log, clock);
+        this.notifier = new Notifier(log, node, senders, clock);
+    }
+
+    /// What it offers to other nodes, by kind.
+    public Map<String, LinkService> services() {
+        return Map.of(history.files.kind(), history.files, log.files.kind(), log.files);
+    }
+
+    /// To be called after each [#PAUSE], by one thread.
+    public void round() {
+        if (!inCharge(node.membership()).equals(node.name())) {
+            sampler.pause();
+            alerts.pause();
+            return;
+        }
+        JsonNode status = node.status();
+        Activity activity = Activity.in(status);
+        log.files.sync(node.peers());
+        if (quorum(status)) {
+            alerts.round(Trouble.in(status), trouble -> hidden(trouble, status, activity));
+        } else {
+            alerts.round(
+                    Trouble.in(status).stream()
+                            .filter(trouble -> trouble.id().equals(NO_QUORUM))
+                            .toList(),
+                    _ -> true);
+        }
+        notifier.round(status.at("/cluster/name").asText());
+        history.record(sampler.sample(status, activity));
+        history.files.sync(node.peers());
+    }
+
+    /// The same, by another thread, since a disk may hang.
+    public void save() throws IOException {
+        log.files.save();
+        if (++saves % ROUNDS_PER_HISTORY_SAVE == 0) {
+            history.files.save();
+        }
+    }
+
+    private static boolean quorum(JsonNode status) {
+        return status.at("/cluster/quorum/held").asBoolean();
+    }
+
+    private static String inCharge(JsonNode status) {
+        String coordinator = status.at("/cluster/coordinator").asText();
+        return quorum(status) && !coordinator.isEmpty()
+                ? coordinator
+                : status.path("nodes")
+                        .valueStream()
+                        .filter(one -> one.path("pid").asLong() > 0)
+                        .map(one -> one.path("name").asText())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /// A trouble is not over because a worse one has taken its place, or because nobody can report it.
+    private static boolean hidden(Trouble trouble, JsonNode status, Activity activity) {
+        List<String> parts = List.of(trouble.id().split("[:/]"));
+        Stream<String> silentServers = status.path("virtualServers")
+                .valueStream()
+                .map(server -> server.path("name").asText())
+                .filter(name -> !activity.servers().containsKey(name));
+        List<String> down = Stream.concat(
+                        status.path("nodes").valueStream(),
+                        status.path("frontEnds").valueStream())
+                .filter(one -> !one.path("state").asText().equals("up"))
+                .map(one -> one.path("name").asText())
+                .toList();
+        return Stream.concat(silentServers, down.stream()).anyMatch(parts.subList(1, parts.size())::contains)
+                || (trouble.kind().equals("no-failover") && !down.isEmpty());
+    }
+
+    @Override
+    public List<Trouble> troubles() {
+        return Trouble.in(node.status());
+    }
+
+    @Override
+    public List<Alert> alerts() {
+        return log.alerts();
+    }
+
+    @Override
+    public List<Series.Point> history(Series series, Duration span, int pointsMax) {
+        return history.points(series, span, pointsMax);
+    }
+
+    @Override
+    public Scrape metrics(String accept) {
+        return StatusMetrics.of(node.status(), accept);
+    }
+}

@@ -1,0 +1,68 @@
+package org.posthouse.monitoring;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.Opening;
+
+/// What one node or front end has counted since it started.
+///
+/// @param started milliseconds since 1970
+/// @param mail by the steps of `posthouse trace`
+/// @param logins by result
+/// @param failovers virtual servers that it took over unplanned
+/// @param servers that it owns
+public record Reading(
+        String process,
+        long started,
+        SortedMap<String, Long> mail,
+        SortedMap<String, Long> logins,
+        long sessions,
+        long failovers,
+        List<Server> servers) {
+    /// The call that answers with one.
+    public static final String KIND = "reading";
+
+    /// A virtual server's queue and quarantine.
+    public record Server(String name, Queue queue, Quarantine quarantine) {}
+
+    /// @param held by an operator or the sending limit; these are neither late nor the oldest
+    /// @param late those that have waited for more than [#LATE]
+    public record Queue(long messages, long bytes, long held, long late, long oldestSeconds) {
+        public static final Duration LATE = Duration.ofHours(1);
+    }
+
+    /// @param full whether mail that is to be quarantined is deferred
+    public record Quarantine(long messages, long bytes, long bytesMax, boolean full) {}
+
+    /// Answers the call.
+    public static LinkService service(Supplier<Reading> own) {
+        return new LinkService() {
+            @Override
+            public byte[] call(Link from, Opening head, byte[] request) {
+                return Json.bytes(own.get());
+            }
+        };
+    }
+
+    /// Asks all at once, and leaves out those that do not answer in time.
+    public static List<Reading> gather(List<Link> processes, Duration deadline) {
+        Opening head = new Opening(KIND, new TreeMap<>());
+        List<Future<Reading>> answers = new ArrayList<>();
+        try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
+            processes.forEach(link ->
+                    answers.add(tasks.submit(() -> Json.read(link.call(head, new byte[0], deadline), Reading.class))));
+        }
+        return answers.stream()
+                .filter(answer -> answer.state() == Future.State.SUCCESS)
+                .map(Future::resultNow)
+                .toList();
+    }
+}

@@ -1,0 +1,165 @@
+package org.posthouse.monitoring;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.Opening;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A folder of small files that every node has. Versions are merged, so any nodes that reach each other agree. Memory
+/// counts, and the disk follows by [#save]: a full or hanging disk stops nothing.
+///
+/// A call with `file` empty answers with the checksums of all; one with a name merges the request into that file, and
+/// answers with the result. On disk a file begins with its CRC-32C.
+final class SharedFiles implements LinkService {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedFiles.class);
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    private static final byte[] NONE = {};
+
+    private final Path folder;
+    private final Predicate<String> wanted;
+    private final BinaryOperator<byte[]> merger;
+    private final Map<String, byte[]> files = new ConcurrentHashMap<>();
+    private final Map<String, Integer> saved = new HashMap<>();
+
+    private record Checksums(Map<String, Integer> files) {}
+
+    /// @param wanted the names that are kept at present
+    /// @param merger commutative and idempotent; either version may have no bytes
+    SharedFiles(Path folder, Predicate<String> wanted, BinaryOperator<byte[]> merger) {
+        this.folder = folder;
+        this.wanted = wanted;
+        this.merger = merger;
+        try (Stream<Path> found = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+            for (Path file : found.toList()) {
+                load(file.getFileName().toString(), Files.readAllBytes(file));
+            }
+        } catch (IOException e) {
+            LOG.warn("{} cannot be read, and is taken from the other nodes: {}", folder, e.toString());
+        }
+    }
+
+    private void load(String name, byte[] stored) {
+        byte[] content = Arrays.copyOfRange(stored, Math.min(Integer.BYTES, stored.length), stored.length);
+        if (content.length > 0 && ByteBuffer.wrap(stored).getInt() == checksum(content)) {
+            files.put(name, content);
+            saved.put(name, checksum(content));
+        } else {
+            LOG.warn("{} is damaged, and is taken from the other nodes.", folder.resolve(name));
+            saved.put(name, 0);
+        }
+    }
+
+    /// Of its calls.
+    String kind() {
+        return "monitoring-" + folder.getFileName();
+    }
+
+    /// No bytes if there is no such file. Do not change them.
+    byte[] get(String name) {
+        return files.getOrDefault(name, NONE);
+    }
+
+    void merge(String name, byte[] version) {
+        if (version.length > 0 && wanted.test(name)) {
+            files.compute(name, (_, own) -> merger.apply(own == null ? NONE : own, version));
+        }
+    }
+
+    /// Exchanges what differs with each node that answers.
+    void sync(List<Link> nodes) {
+        try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
+            nodes.forEach(node -> tasks.execute(() -> sync(node)));
+        }
+    }
+
+    private void sync(Link node) {
+        try {
+            Map<String, Integer> theirs =
+                    Json.read(ask(node, ""), Checksums.class).files();
+            Map<String, Integer> ours = checksums();
+            Set<String> names = new TreeSet<>(ours.keySet());
+            names.addAll(theirs.keySet());
+            for (String name : names) {
+                if (!Objects.equals(ours.get(name), theirs.get(name))) {
+                    merge(name, ask(node, name));
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("{} is not exchanged with {} now: {}", folder, node.peer(), e.toString());
+        }
+    }
+
+    private byte[] ask(Link node, String name) throws IOException {
+        return node.call(new Opening(kind(), new TreeMap<>(Map.of("file", name))), get(name), DEADLINE);
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) {
+        String name = head.field("file");
+        if (name.isEmpty()) {
+            return Json.bytes(new Checksums(checksums()));
+        }
+        merge(name, request);
+        return get(name);
+    }
+
+    /// Writes what has changed, and deletes what is no longer wanted.
+    synchronized void save() throws IOException {
+        files.keySet().removeIf(wanted.negate());
+        for (String name : List.copyOf(saved.keySet())) {
+            if (!files.containsKey(name)) {
+                Files.deleteIfExists(folder.resolve(name));
+                saved.remove(name);
+            }
+        }
+        for (String name : files.keySet()) {
+            byte[] content = get(name);
+            int sum = checksum(content);
+            if (!Objects.equals(saved.get(name), sum)) {
+                Path draft = Files.createDirectories(folder).resolve("draft");
+                Files.write(
+                        draft,
+                        ByteBuffer.allocate(Integer.BYTES + content.length)
+                                .putInt(sum)
+                                .put(content)
+                                .array());
+                Files.move(draft, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                saved.put(name, sum);
+            }
+        }
+    }
+
+    private Map<String, Integer> checksums() {
+        Map<String, Integer> sums = new TreeMap<>();
+        files.forEach((name, content) -> sums.put(name, checksum(content)));
+        return sums;
+    }
+
+    private static int checksum(byte[] content) {
+        CRC32C crc = new CRC32C();
+        crc.update(content);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,160 @@
+package org.posthouse.monitoring;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.List;
+import org.posthouse.cluster.EngineHealth;
+
+/// Turns a status into metrics. What is not known, because a process does not answer, is left out.
+public final class StatusMetrics {
+    private final JsonNode status;
+    private final Exposition out = new Exposition();
+
+    private StatusMetrics(JsonNode status) {
+        this.status = status;
+    }
+
+    /// @param status as `status --json` prints it
+    /// @param accept see [Monitoring#metrics]
+    public static Monitoring.Scrape of(JsonNode status, String accept) {
+        StatusMetrics metrics = new StatusMetrics(status);
+        Activity activity = Activity.in(status);
+        metrics.cluster();
+        status.path("nodes").forEach(metrics::node);
+        status.path("virtualServers").forEach(metrics::server);
+        status.path("frontEnds").forEach(metrics::frontEnd);
+        activity.missingFrontEnds(status).forEach(name -> metrics.out.put(Metric.FRONT_END_UP, false, name));
+        status.path("engines").forEach(metrics::engine);
+        activity.processes().forEach(metrics::process);
+        activity.servers().forEach(metrics::load);
+        metrics.certificates(status.path("certificates"));
+        return metrics.out.scrape(accept);
+    }
+
+    private static String text(JsonNode of, String field) {
+        return of.path(field).asText("");
+    }
+
+    private void cluster() {
+        List<String> severities = status.path("troubles").findValuesAsText("severity");
+        for (Trouble.Severity severity : Trouble.Severity.values()) {
+            out.put(Metric.TROUBLES, Collections.frequency(severities, severity.text()), severity.text());
+        }
+        JsonNode quorum = status.at("/cluster/quorum");
+        out.put(Metric.QUORUM, quorum.path("held").asBoolean());
+        out.put(Metric.VOTERS, quorum.path("voters").asLong());
+        out.put(Metric.VOTERS_UP, quorum.path("alive").asLong());
+        for (JsonNode address : status.path("publicAddresses")) {
+            out.put(Metric.PUBLIC_ADDRESS_UP, address.path("held").asBoolean(), text(address, "address"));
+        }
+    }
+
+    private void node(JsonNode node) {
+        String name = text(node, "name");
+        out.put(Metric.NODE_UP, text(node, "state").equals("up"), name);
+        out.put(
+                Metric.NODE_COORDINATOR,
+                status.at("/cluster/coordinator").asText().equals(name),
+                name);
+        if (node.hasNonNull("disk")) {
+            JsonNode disk = node.get("disk");
+            out.put(Metric.DISK_FREE_BYTES, disk.path("freeBytes").asLong(), name);
+            out.put(Metric.DISK_SIZE_BYTES, disk.path("totalBytes").asLong(), name);
+            out.put(Metric.DISK_HEALTHY, text(disk, "trouble").isEmpty(), name);
+        }
+        clusterCertificate(node);
+    }
+
+    private void server(JsonNode server) {
+        String name = text(server, "name");
+        out.put(Metric.SERVER_ONLINE, text(server, "state").equals("online"), name);
+        out.put(Metric.SERVER_OWNER, 1, name, text(server, "owner"));
+        out.put(
+                Metric.SERVER_SURVIVES_OWNER_LOSS,
+                server.path("survivesOwnerLoss").asBoolean(),
+                name);
+        for (JsonNode replica : server.path("replicas")) {
+            boolean up = replica.path("appliedIndex").asLong() >= 0
+                    && !text(replica, "role").equals("failed");
+            out.put(Metric.REPLICA_UP, up, name, text(replica, "node"));
+            long lag = replica.path("lag").asLong();
+            if (lag >= 0) {
+                out.put(Metric.REPLICA_LAG_ENTRIES, lag, name, text(replica, "node"));
+            }
+        }
+    }
+
+    private void frontEnd(JsonNode frontEnd) {
+        boolean up = text(frontEnd, "state").equals("up");
+        out.put(Metric.FRONT_END_UP, up, text(frontEnd, "name"));
+        if (up) {
+            out.put(Metric.FRONT_END_CONNECTIONS, frontEnd.path("connections").asLong(), text(frontEnd, "name"));
+        }
+        clusterCertificate(frontEnd);
+    }
+
+    private void clusterCertificate(JsonNode process) {
+        long ends = process.path("certificateEnds").asLong();
+        if (ends > 0) {
+            out.put(Metric.CLUSTER_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, ends / 1000, text(process, "name"));
+        }
+    }
+
+    private void engine(JsonNode engine) {
+        EngineHealth.State state = Json.MAPPER.convertValue(engine.at("/health/state"), EngineHealth.State.class);
+        String[] labels = {text(engine, "virtualServer"), text(engine, "name")};
+        out.put(Metric.ENGINE_UP, state.scans(), labels);
+        out.put(Metric.ENGINE_OUTDATED, state == EngineHealth.State.OUTDATED, labels);
+    }
+
+    private void process(Reading reading) {
+        String name = reading.process();
+        out.put(Metric.PROCESS_START_TIMESTAMP_SECONDS, reading.started() / 1000, name);
+        out.put(Metric.SESSIONS, reading.sessions(), name);
+        out.put(Metric.FAILOVERS_TOTAL, reading.failovers(), name);
+        reading.logins().forEach((result, count) -> out.put(Metric.LOGINS_TOTAL, count, name, result));
+        reading.mail().forEach((step, count) -> {
+            switch (step) {
+                case "accepted" -> out.put(Metric.MESSAGES_ACCEPTED_TOTAL, count, name);
+                case "refused" -> out.put(Metric.MESSAGES_REFUSED_TOTAL, count, name);
+                case "scanned" -> out.put(Metric.MESSAGES_SCANNED_TOTAL, count, name);
+                case "quarantined" -> out.put(Metric.MESSAGES_QUARANTINED_TOTAL, count, name);
+                case "delivered", "sent", "deferred", "failed" -> out.put(Metric.DELIVERIES_TOTAL, count, name, step);
+                default -> {}
+            }
+        });
+    }
+
+    private void load(String name, Reading.Server server) {
+        out.put(Metric.QUEUE_MESSAGES, server.queue().messages(), name);
+        out.put(Metric.QUEUE_BYTES, server.queue().bytes(), name);
+        out.put(Metric.QUEUE_HELD_MESSAGES, server.queue().held(), name);
+        out.put(Metric.QUEUE_LATE_MESSAGES, server.queue().late(), name);
+        out.put(Metric.QUEUE_OLDEST_AGE_SECONDS, server.queue().oldestSeconds(), name);
+        out.put(Metric.QUARANTINE_MESSAGES, server.quarantine().messages(), name);
+        out.put(Metric.QUARANTINE_BYTES, server.quarantine().bytes(), name);
+        out.put(Metric.QUARANTINE_LIMIT_BYTES, server.quarantine().bytesMax(), name);
+        out.put(Metric.QUARANTINE_FULL, server.quarantine().full(), name);
+    }
+
+    private void certificates(JsonNode report) {
+        for (JsonNode port : report.path("ports")) {
+            String[] labels = {text(port, "owner"), text(port, "service"), text(port, "port")};
+            boolean shown = text(port, "error").isEmpty();
+            out.put(Metric.TLS_HANDSHAKE_SUCCESS, shown, labels);
+            if (shown) {
+                out.put(
+                        Metric.TLS_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS,
+                        port.path("ends").asLong() / 1000,
+                        labels);
+            }
+        }
+        out.put(
+                Metric.ACME_FAILURES,
+                report.at("/acme/failures")
+                        .valueStream()
+                        .mapToLong(failure -> failure.path("count").asLong())
+                        .max()
+                        .orElse(0));
+    }
+}
