@@ -76,6 +76,8 @@
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <angus-mail.version>2.0.5</angus-mail.version>
+    <playwright.version>1.64.0</playwright.version>
+    <axe.version>4.10.1</axe.version>
     <error-prone.version>2.45.0</error-prone.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <test.heap>-Xmx1g</test.heap>
@@ -148,6 +150,8 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>${playwright.version}</version></dependency>
+      <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

@@ -12,6 +12,16 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId></dependency>
+    <!-- Without the bundle of Node.js for every platform: the machine's own is used. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>provided</scope>
+      <exclusions><exclusion><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- Only for its axe.min.js. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -32,6 +42,20 @@
               <silent>true</silent>
             </configuration>
           </execution>
+          <!-- What drives the browser lies apart, because packages leave it out. -->
+          <execution>
+            <id>browser</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.directory}/browser</outputDirectory>
+              <prependGroupId>true</prependGroupId>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <silent>true</silent>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -44,7 +68,7 @@
             <configuration>
               <target>
                 <loadfile property="libraries" srcFile="${project.build.directory}/libraries"/>
-                <echo file="${project.build.directory}/classpath" message="${project.artifactId}/target/${project.build.finalName}.jar:${libraries}"/>
+                <echo file="${project.build.directory}/classpath" message="${project.artifactId}/target/${project.build.finalName}.jar:${libraries}:${project.artifactId}/target/browser/*"/>
               </target>
             </configuration>
           </execution>

@@ -34,6 +34,9 @@ final class Libraries {
     private static String copy(Path checkout, String module, Path bundle) throws IOException {
         List<String> entries = new ArrayList<>();
         for (String entry : Files.readString(checkout.resolve(module, "target/classpath")).split(":")) {
+            if (entry.endsWith("/browser/*")) {
+                continue; // Only `faults console` needs Playwright.
+            }
             Path jar = checkout.resolve(entry);
             entries.add("lib/" + jar.getFileName());
             Path copy = bundle.resolve(entries.getLast());

@@ -2,6 +2,9 @@
 @param Frame frame
 @param Snapshot cluster
 @template.layout(frame = frame, title = "Front ends", lead = "They hold the clients’ connections, also through a failover.", live = true, body = @`
+  @if(!cluster.missingFrontEnds().isEmpty())
+    <p class="note bad">Not heard from for a long time: ${String.join(", ", cluster.missingFrontEnds())}.</p>
+  @endif
   <div class="card">
     @template.part.table(columns = "Name|State|Clients|Ports|Actions", empty = cluster.status().frontEnds().isEmpty(),
         otherwise = "No front end is in touch with the cluster.", rows = @`

@@ -13,7 +13,8 @@ record Headline(Tone tone, String title, String detail) {
         List<GroupState> states =
                 status.virtualServers().stream().map(ServerStatus::state).toList();
         long online = states.stream().filter(GroupState.ONLINE::equals).count();
-        boolean shut = !status.frontEnds().isEmpty() && cluster.openFrontEnds().isEmpty();
+        int frontEnds = status.frontEnds().size() + cluster.missingFrontEnds().size();
+        boolean shut = frontEnds > 0 && cluster.openFrontEnds().isEmpty();
         String detail = online + " of " + Text.count(states.size(), "virtual server") + " online, "
                 + cluster.nodesUp().size() + " of " + Text.count(status.nodes().size(), "node") + " up."
                 + (shut ? " No front end takes new clients." : troubles.isEmpty() ? " Nothing needs you." : "");

@@ -43,6 +43,9 @@ record PeoplePages(ClusterView cluster) {
         String address = visit.field("address");
         visit.caller().requireSees(address);
         ClusterImage image = cluster.image();
+        if (!image.directory().users().containsKey(address)) {
+            image = cluster.currentImage(); // Another node may just have added the user.
+        }
         User user = image.directory().users().get(address);
         if (user == null) {
             throw new Problem(404, "there is no user '" + address + "'");

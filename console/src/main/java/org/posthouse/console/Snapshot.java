@@ -1,5 +1,6 @@
 package org.posthouse.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,12 +14,18 @@ import org.posthouse.agent.StatusReport.ReplicaStatus;
 import org.posthouse.agent.StatusReport.ServerStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.NodeState;
+import org.posthouse.monitoring.Activity;
 
 /// The cluster at the moment of a request, with virtual servers by the names that operators know.
-record Snapshot(ClusterImage image, StatusReport status) {
+///
+/// @param missingFrontEnds those silent for so long that the status no longer lists them
+record Snapshot(ClusterImage image, StatusReport status, List<String> missingFrontEnds) {
     static Snapshot of(ClusterView cluster) throws IOException {
-        StatusReport status = Results.one(cluster.status(), StatusReport.class);
-        return new Snapshot(cluster.image().named(), status);
+        JsonNode json = cluster.status();
+        return new Snapshot(
+                cluster.image().named(),
+                Results.one(json, StatusReport.class),
+                Activity.in(json).missingFrontEnds(json));
     }
 
     ServerStatus server(String name) {

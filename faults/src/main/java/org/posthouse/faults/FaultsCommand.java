@@ -47,6 +47,7 @@ import picocli.CommandLine.Spec;
             Pacemaker.class,
             Clients.class,
             KeptClients.class,
+            ConsoleCampaign.class,
             Release.class
         })
 public final class FaultsCommand implements Runnable {
