@@ -13,7 +13,8 @@ public interface ClusterView {
     /// This node's name.
     String node();
 
-    /// This node's image. Free, but it may be behind.
+    /// This node's image. Free, but it may be behind, and it names virtual servers by their storage groups
+    /// ([ClusterImage#named]).
     ClusterImage image();
 
     /// An image with every change acknowledged so far.

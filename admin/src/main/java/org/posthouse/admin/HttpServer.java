@@ -2,7 +2,6 @@ package org.posthouse.admin;
 
 import io.helidon.common.concurrency.limits.FixedLimit;
 import io.helidon.common.context.Context;
-import io.helidon.http.HttpException;
 import io.helidon.http.encoding.ContentEncodingContext;
 import io.helidon.http.media.MediaContext;
 import io.helidon.webserver.CloseConnectionException;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.posthouse.frontend.HttpRelay;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /// Serves HTTP/1.1 by Helidon on the conversations that it is given. It has no port and no thread of its own.
 public final class HttpServer {
     /// Of a request.
-    public static final int BODY_BYTES_MAX = 16 << 20;
+    public static final int BODY_BYTES_MAX = HttpRelay.BODY_BYTES_MAX;
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
@@ -78,15 +78,7 @@ public final class HttpServer {
     public HttpServer(List<HttpService> services) {
         HttpRouting.Builder routing = HttpRouting.builder().addFilter(HttpServer::addHeaders);
         services.forEach(service -> routing.register(service));
-        routing.error(Problem.class, (_, response, problem) -> send(response, problem));
-        routing.error(
-                HttpException.class,
-                (_, response, e) -> send(response, new Problem(e.status().code(), e.getMessage())));
-        routing.error(DeniedException.class, (_, response, e) -> send(response, new Problem(403, e.getMessage())));
-        routing.error(Exception.class, (request, response, e) -> {
-            LOG.warn("The request for {} failed.", request.path().rawPath(), e);
-            send(response, new Problem(500, "the request failed; the node's log says why"));
-        });
+        routing.error(Exception.class, (_, response, failure) -> send(response, Problem.of(failure)));
         router = Router.builder().addRouting(routing).build();
         router.beforeStart();
     }
@@ -125,11 +117,14 @@ public final class HttpServer {
 
     private static void addHeaders(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         HEADERS.forEach(response::header);
+        // HSTS holds for all ports of a host, and localhost has those of other programs.
+        if (request.isSecure() && !request.requestedUri().host().equalsIgnoreCase("localhost")) {
+            response.header("Strict-Transport-Security", "max-age=15552000");
+        }
         chain.proceed();
     }
 
     private static void send(ServerResponse response, Problem problem) {
-        HEADERS.forEach(response::header);
         if (problem.status() == 401) {
             response.header("WWW-Authenticate", "Bearer"); // RFC 9110, 15.5.2
         }

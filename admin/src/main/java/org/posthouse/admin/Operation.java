@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /// A command as the API offers it.
 ///
 /// @param name the command's words: `user add`
-/// @param changes whether it may change anything (POST) or only reads (GET)
+/// @param changes whether it may change anything
 /// @param task whether it may take long, so that the API answers with a [Task]
 public record Operation(
         String name, String summary, Permission permission, boolean changes, boolean task, List<Parameter> parameters) {
@@ -63,6 +63,15 @@ public record Operation(
     /// `/api/user/add`
     public String path() {
         return "/api/" + name.replace(' ', '/');
+    }
+
+    /// Whether GET runs it. Secrets and files do not belong in a URL.
+    public boolean safe() {
+        return !changes && !task && parameters.stream().noneMatch(Parameter::confidential);
+    }
+
+    Operation needing(Permission other) {
+        return new Operation(name, summary, other, changes, task, parameters);
     }
 
     /// All values that are given for parameters of a kind.

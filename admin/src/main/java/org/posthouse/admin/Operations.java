@@ -29,6 +29,6 @@ public interface Operations {
     /// A task of any node.
     Task task(Caller caller, String id);
 
-    /// The recent tasks of all nodes, newest first, without their results.
+    /// The recent tasks of all nodes, newest first, without progress and results.
     List<Task> tasks(Caller caller);
 }

@@ -1,8 +1,13 @@
 package org.posthouse.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HttpException;
 import io.helidon.http.Status;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
 
 /// Why a request failed (RFC 9457). One that leaves a handler becomes the response.
 public final class Problem extends RuntimeException {
@@ -10,12 +15,33 @@ public final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final int status;
+    private final transient JsonNode result;
 
     /// @param status 400 wrong arguments, 401, 403, 404, 409 the cluster refuses, 429, 503 try again
     /// @param detail for a person: what happened and what to do
     public Problem(int status, String detail) {
+        this(status, detail, MissingNode.getInstance());
+    }
+
+    /// @param result what a command reported although it failed
+    public Problem(int status, String detail, JsonNode result) {
         super(detail);
         this.status = status;
+        this.result = result;
+    }
+
+    /// What a client is told of a failure. A fault of ours goes to the log instead.
+    public static Problem of(Throwable failure) {
+        return switch (failure) {
+            case Problem problem -> problem;
+            case DeniedException e -> new Problem(403, e.getMessage());
+            case HttpException e -> new Problem(e.status().code(), e.getMessage());
+            case IOException e -> new Problem(503, e.getMessage());
+            default -> {
+                LoggerFactory.getLogger(Problem.class).error("An HTTP request failed.", failure);
+                yield new Problem(500, "the request failed; the node's log says why");
+            }
+        };
     }
 
     /// Of HTTP.
@@ -25,11 +51,12 @@ public final class Problem extends RuntimeException {
 
     /// The problem details object.
     public ObjectNode json() {
-        return JsonNodeFactory.instance
+        ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("type", "about:blank")
                 .put("title", Status.create(status).reasonPhrase())
                 .put("status", status)
                 .put("detail", getMessage());
+        return result.isMissingNode() ? json : json.set("result", result);
     }
 }

@@ -2,6 +2,7 @@ package org.posthouse.admin;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import java.util.List;
 import java.util.Locale;
 
@@ -21,6 +22,14 @@ public record Task(
         State state,
         List<String> progress,
         JsonNode result) {
+
+    Task with(State other, List<String> lines, JsonNode outcome) {
+        return new Task(id, operation, arguments, caller, node, started, other, lines, outcome);
+    }
+
+    Task summary() {
+        return with(state, List.of(), NullNode.getInstance());
+    }
 
     /// How far a task is.
     public enum State {

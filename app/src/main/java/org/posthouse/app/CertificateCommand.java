@@ -108,7 +108,7 @@ final class CertificateCommand extends OperatorCommand {
         }
         Installation installation = dir.open();
         try (ClusterControl control = ClusterControl.open(installation)) {
-            Acme.Server server = server(control, wanted, installation instanceof ClusterFolder);
+            Acme.Server server = server(control, wanted, installation.trial().isPresent());
             var request = new Acme.Request(names, server, wanted.dns, wanted.dnsWait, wanted.keepKey);
             return order(control, new AcmeCommand.RequestCertificate(request), json, wait);
         }

@@ -49,6 +49,8 @@ final class ClusterControl implements AutoCloseable {
     private final Installation folder;
     private final PeerIdentity identity;
     private final Links links;
+    private final Optional<ServingNode> inside;
+    private final Optional<RemoteCall> remote = RemoteCall.current();
     private boolean majorityAwaited;
 
     /// What is asked of a node.
@@ -80,11 +82,23 @@ final class ClusterControl implements AutoCloseable {
         this.folder = folder;
         this.identity = identity;
         this.links = new Links(identity, new LinkServices(), LinkSettings.DEFAULT);
+        this.inside = Optional.empty();
         links.peers(folder.peers());
+    }
+
+    /// For the HTTP API: image and status are that node's own, and its links stay open.
+    private ClusterControl(ServingNode node) throws IOException {
+        this.folder = node.workplace();
+        this.identity = node.identity();
+        this.links = node.toAll();
+        this.inside = Optional.of(node);
     }
 
     /// Begins to connect to all nodes.
     static ClusterControl open(Installation folder) throws IOException {
+        if (RemoteCall.current().isPresent()) {
+            return new ClusterControl(RemoteCall.current().orElseThrow().node());
+        }
         Renewal.beforeStart(folder.operatorTls(), folder.authority());
         return new ClusterControl(folder, PeerIdentity.load(folder.operatorTls()));
     }
@@ -95,6 +109,9 @@ final class ClusterControl implements AutoCloseable {
     JsonNode status() throws IOException {
         folder.requireReachable();
         ObjectNode status = (ObjectNode) JSON.readTree(newest().json());
+        if (inside.isPresent()) {
+            return status;
+        }
         for (JsonNode node : status.path("nodes")) {
             addProcess((ObjectNode) node);
         }
@@ -126,6 +143,9 @@ final class ClusterControl implements AutoCloseable {
 
     /// The report of the node that knows the newest image: one that has just come back may be behind.
     StatusReport newest() throws IOException {
+        if (inside.isPresent()) {
+            return inside.get().report();
+        }
         String first = anyNode().peer();
         awaitMajority();
         List<Future<StatusReport>> reports = new ArrayList<>();
@@ -187,6 +207,7 @@ final class ClusterControl implements AutoCloseable {
         while (System.nanoTime() - until < 0) {
             try {
                 JsonNode status = status();
+                remote.ifPresent(RemoteCall::reportEvents);
                 if (wanted.holds(status)) {
                     return;
                 }
@@ -253,11 +274,15 @@ final class ClusterControl implements AutoCloseable {
     /// @return what the cluster says to it
     /// @throws IOException with the cluster's words if it refuses
     Reply submit(Command command) throws IOException {
+        if (remote.isPresent()) {
+            remote.get().require(command);
+        }
         Command once = new Command.Request(UUID.randomUUID().toString(), command);
         Reply reply = ask(node -> node.submit(once, DEADLINE));
         if (!reply.accepted()) {
             throw new IOException(reply.message());
         }
+        inside.ifPresent(ServingNode::catchUp);
         return reply;
     }
 
@@ -283,10 +308,15 @@ final class ClusterControl implements AutoCloseable {
     /// @throws IOException if there is none from here
     Link own(String node) throws IOException {
         try {
-            return links.await("node:" + node, LINK_WITHIN);
+            return links.await("node:" + node, inside.isPresent() ? Duration.ZERO : LINK_WITHIN);
         } catch (IOException e) {
             throw new IOException("there is no link to it from here; " + folder.whereLogsAre(), e);
         }
+    }
+
+    /// The links that stand now.
+    List<Link> standing() {
+        return links.standing();
     }
 
     /// The name as a peer of who gives the commands.
@@ -296,11 +326,18 @@ final class ClusterControl implements AutoCloseable {
 
     /// Whether that is a restricted operator.
     boolean restricted() {
-        return !LinkServices.operators(operator());
+        return !LinkServices.nodesAndFullOperators(operator());
     }
 
     /// The newest image.
     ClusterImage image() throws IOException {
+        if (inside.isPresent()) {
+            try {
+                return inside.get().currentImage().named();
+            } catch (IOException e) {
+                throw new NoAnswerException(e.getMessage(), e);
+            }
+        }
         ClusterImage image = ask(node -> node.image(DEADLINE));
         try {
             folder.learn(image);
@@ -356,6 +393,10 @@ final class ClusterControl implements AutoCloseable {
 
     /// The link to a node, the first that stands.
     private Link anyNode() throws IOException {
+        Optional<Link> self = inside.flatMap(node -> links.link("node:" + node.node()));
+        if (self.isPresent()) {
+            return self.get();
+        }
         long until = System.nanoTime() + LINK_WITHIN.toNanos();
         int nodes = folder.nodes().size();
         while (System.nanoTime() - until < 0) {
@@ -380,6 +421,9 @@ final class ClusterControl implements AutoCloseable {
 
     @Override
     public void close() {
+        if (inside.isPresent()) {
+            return;
+        }
         if (!links.standing().isEmpty()) {
             Renewal.once(identity, folder.authority(), links::standing);
         }

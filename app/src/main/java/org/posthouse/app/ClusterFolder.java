@@ -113,6 +113,11 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
         return dir.resolve("outgoing");
     }
 
+    @Override
+    public Optional<Path> trial() {
+        return Optional.of(outgoing());
+    }
+
     /// What a front end's process is told.
     FrontEndSetup frontEnd(String name) {
         ClientPorts ports = sample.ports(name);
@@ -128,6 +133,8 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
                 new InetSocketAddress(loopback, sample.pop3Port(name, false)),
                 Port.POP3S,
                 new InetSocketAddress(loopback, sample.pop3Port(name, true)),
+                Port.HTTPS,
+                new InetSocketAddress(loopback, sample.httpsPort(name)),
                 Port.IMAP,
                 new InetSocketAddress(loopback, ports.imap()),
                 Port.IMAPS,
@@ -160,7 +167,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
         }
         for (String frontEnd : sample.frontEndNames()) {
             frontEnd(frontEnd).listeners().forEach((port, address) -> {
-                if (!port.pop3()) {
+                if (!port.pop3() && port != Port.HTTPS) {
                     all.add(address);
                 }
             });

@@ -91,7 +91,7 @@ final class DomainDns implements Callable<Integer> {
                 signing.domain(),
                 site,
                 signing.signing(),
-                hosts -> installation instanceof ClusterFolder
+                hosts -> installation.trial().isPresent()
                         ? Optional.empty()
                         : Optional.of(Inspection.policy(way, dns, signing.domain(), hosts)));
         int _ = json.wanted() ? parent.sayJson(report) : parent.say(report.text());

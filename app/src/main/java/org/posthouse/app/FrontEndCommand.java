@@ -59,6 +59,7 @@ final class FrontEndCommand extends OperatorCommand {
                 "IMAPS",
                 "POP3",
                 "POP3S",
+                "HTTPS",
                 "CARRIES",
                 "HOLDS");
         for (JsonNode frontEnd : status.path("frontEnds")) {
@@ -78,6 +79,7 @@ final class FrontEndCommand extends OperatorCommand {
                     at(address, ports.path("imaps")),
                     at(address, ports.path("pop3")),
                     at(address, ports.path("pop3s")),
+                    at(address, ports.path("https")),
                     frontEnd.path("connections").asInt() + " connections, " + sessions
                             + " of them IMAP or POP3 sessions",
                     holds.isEmpty() ? "-" : String.join(", ", holds));
@@ -292,7 +294,7 @@ final class FrontEndCommand extends OperatorCommand {
                     int imap,
             @Option(names = "--imaps-port", paramLabel = "PORT", defaultValue = "993", description = "Default: 993.")
                     int imaps,
-            @Mixin Pop3PortOptions pop3)
+            @Mixin OptionalPorts optional)
             throws IOException {
         Machine machine = new Machine(dir.path());
         JoinToken parsed = token.read("front-end:");
@@ -300,7 +302,7 @@ final class FrontEndCommand extends OperatorCommand {
             throw new IOException(machine.frontEndFolder() + " holds a front end already: run that one, or move the"
                     + " folder and front-end.json away");
         }
-        SortedMap<String, Integer> ports = new TreeMap<>(pop3.ports());
+        SortedMap<String, Integer> ports = new TreeMap<>(optional.ports());
         ports.put(Port.SMTP.word(), smtp);
         ports.put(Port.SUBMISSION.word(), submission);
         // Whoever gave other ports before there was this one has room for these only.

@@ -38,6 +38,11 @@ sealed interface Installation permits ClusterFolder, Machine {
     /// Where to look when no node answers.
     String whereLogsAre();
 
+    /// As [NodeSetup#trial]: present in a sample cluster, which asks nobody outside by itself.
+    default Optional<Path> trial() {
+        return RemoteCall.current().flatMap(call -> call.node().trial());
+    }
+
     /// Takes in what the cluster says of itself.
     default void learn(ClusterImage image) throws IOException {}
 

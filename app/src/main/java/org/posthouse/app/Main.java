@@ -65,6 +65,7 @@ public final class Main implements Runnable {
             ServerCommand.class,
             FrontEndCommand.class,
             OperatorsCommand.class,
+            ApiCommand.class,
             SettingsCommand.class,
             UpgradeCommand.class);
 

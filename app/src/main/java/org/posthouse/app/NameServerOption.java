@@ -2,7 +2,6 @@ package org.posthouse.app;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +26,9 @@ final class NameServerOption {
     ///
     /// @throws IOException if there is nobody to ask
     MailDns client(Installation installation, ClusterImage image) throws IOException {
-        Optional<Path> trial =
-                installation instanceof ClusterFolder sample ? Optional.of(sample.outgoing()) : Optional.empty();
         List<InetSocketAddress> servers = given.isPresent()
                 ? DnsClient.servers(MailProperty.NAME_SERVERS.parse(given.get()))
-                : NameServers.of(image, trial);
+                : NameServers.of(image, installation.trial());
         if (servers.isEmpty()) {
             throw new IOException(
                     "this cluster asks no name server: name one with --name-server ADDRESS, or " + "'system'");

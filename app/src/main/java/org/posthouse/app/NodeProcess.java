@@ -203,10 +203,16 @@ final class NodeProcess {
         var direct =
                 new DirectMail(() -> image(started), directory.redirects(), ways(mail), way, alerting, signing::of);
         monitor(services, mail, pop3, new AlertChannels(started, secrets, direct));
+        serveHttp(services, identity);
         keys.learnFrom(() -> started.links().standing());
         Renewal _ =
                 Renewal.start(identity, setup.authority(), () -> started.links().standing());
         return started;
+    }
+
+    private void serveHttp(LinkServices services, PeerIdentity identity) throws IOException {
+        ServingNode node = new ServingNode(setup, agent.join(), identity, monitoring::status);
+        new NodeHttp(node, monitoring.monitor()).register(services);
     }
 
     private void monitor(LinkServices services, MailServices mail, Pop3Type pop3, AlertChannels channels) {
@@ -337,8 +343,10 @@ final class NodeProcess {
         services.register(ImapServer.PROTOCOL.name(), LinkServices::nodesAndFrontEnds, imap);
         services.register(Pop3Server.PROTOCOL.name(), LinkServices::nodesAndFrontEnds, pop3.service());
         services.register(
-                ScanFileService.KIND, LinkServices::operators, new ScanFileService(name -> mail.store(name, false)));
-        services.register(UidlService.KIND, LinkServices::operators, new UidlService(mail::mailboxes));
+                ScanFileService.KIND,
+                LinkServices::nodesAndFullOperators,
+                new ScanFileService(name -> mail.store(name, false)));
+        services.register(UidlService.KIND, LinkServices::nodesAndFullOperators, new UidlService(mail::mailboxes));
         return services;
     }
 

@@ -103,7 +103,8 @@ abstract class OperatorCommand implements Runnable {
     /// Whoever can be asked something; empty where input or output is no terminal.
     static Optional<Console> terminal() {
         // Without it where the JDK's module for it is missing.
-        return Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        return Optional.ofNullable(System.console())
+                .filter(console -> console.isTerminal() && RemoteCall.current().isEmpty());
     }
 
     /// Says what is done now, on standard error.

@@ -85,7 +85,9 @@ final class OperatorsCommand extends OperatorCommand {
         SortedMap<String, Row> rows = new TreeMap<>();
         for (String peer : List.of(Outsider.OPERATOR + "admin", control.operator())) {
             String name = peer.substring(peer.indexOf(':') + 1);
-            rows.put(name, new Row(name, role(peer), ""));
+            if (!LinkServices.nodes(peer)) {
+                rows.put(name, new Row(name, role(peer), ""));
+            }
         }
         for (Outsider one : control.image().certificates().outsiders().values()) {
             if (!one.peer().startsWith(Outsider.FRONT_END)) {

@@ -139,8 +139,18 @@ final class Readiness {
                     : "Users " + String.join(" ... ", ends(sample.userNames())) + ", password '"
                             + SampleCluster.PASSWORD + "'\n";
             return (sample.frontEnds() > 0 ? frontEnds + "\n" : "") + servers + "\n"
-                    + pop3(sample, control.image(), status) + accounts;
+                    + pop3(sample, control.image(), status) + https(status) + accounts;
         }
+    }
+
+    private static String https(JsonNode status) {
+        List<String> urls = status.path("frontEnds")
+                .valueStream()
+                .map(frontEnd -> frontEnd.path("ports").has("https")
+                        ? "https://127.0.0.1:" + frontEnd.at("/ports/https") + "/"
+                        : "not at " + frontEnd.path("name").asText() + " (see its log)")
+                .toList();
+        return urls.isEmpty() ? "" : "Console and API: " + String.join("  ", urls) + "\n";
     }
 
     /// Nothing while no virtual server has it.

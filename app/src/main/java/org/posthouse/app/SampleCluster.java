@@ -205,6 +205,11 @@ public record SampleCluster(
         return ports(frontEnd).smtp() - 25 + 465;
     }
 
+    /// Where a front end offers the console and the API.
+    int httpsPort(String frontEnd) {
+        return ports(frontEnd).smtp() - 25 + 443;
+    }
+
     /// Where a front end offers POP3, once a virtual server has it.
     int pop3Port(String frontEnd, boolean tls) {
         return ports(frontEnd).smtp() - 25 + (tls ? 995 : 110);

@@ -452,8 +452,14 @@ final class UserCommand extends OperatorCommand {
         }
     }
 
-    /// From the terminal, or from standard input.
+    /// From the HTTP request, the terminal, or standard input.
     static String askPassword() throws IOException {
+        Optional<RemoteCall> remote = RemoteCall.current();
+        if (remote.isPresent()) {
+            return remote.get()
+                    .password()
+                    .orElseThrow(() -> new IllegalArgumentException("the argument 'password' is required"));
+        }
         Optional<Console> console = terminal();
         if (console.isPresent()) {
             char[] typed = console.get().readPassword("Password: ");

@@ -67,7 +67,7 @@ public class FloorsTest {
                             "console",
                             "app")),
             Map.entry("org.snakeyaml", List.of("app")),
-            Map.entry("org.apache.hc", List.of("scan", "wire")),
+            Map.entry("org.apache.hc", List.of("scan", "wire", "frontend")),
             Map.entry("com.unboundid", List.of("directory")),
             Map.entry("org.shredzone", List.of("certificates")),
             Map.entry("org.apache.tika", List.of("scan")),

@@ -118,7 +118,7 @@ class MachineTest {
                 "example.org",
                 new TreeMap<>(Map.of("n1", "10.0.0.1:2801"))));
         FrontEndSetup setup = machine.frontEnd();
-        assertThat(setup.listeners().keySet()).containsExactlyInAnyOrder(Port.SMTP, Port.IMAPS, Port.POP3S);
+        assertThat(setup.listeners().keySet()).containsExactlyInAnyOrder(Port.SMTP, Port.IMAPS, Port.POP3S, Port.HTTPS);
         assertThat(setup.nodes().get("n1").getPort()).isEqualTo(2801);
     }
 

@@ -17,18 +17,26 @@ public final class RestrictedRole {
     public static Optional<String> forbids(Command command) {
         return switch (command) {
             case Command.Request request -> forbids(request.command());
-            case Command.CreateResource c -> forbids(c.type(), c.properties());
-            case Command.CreateGroup c ->
-                c.planned().resources().stream()
-                        .flatMap(resource -> forbids(resource.type(), resource.properties()).stream())
-                        .findFirst();
-            case Command.SetResourceProperty c when Programs.decidesWhatRuns(c.property()) -> Optional.of(PROGRAMS);
             case Command.AddNode _, Command.EvictNode _, AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ ->
                 Optional.of("admit or evict machines and operators");
             case UpdateRegistry _ -> Optional.of("change administrators, alerts, backups or imports");
             case ProviderCommand _ -> Optional.of(PROVIDERS);
             case AcmeCommand.RequestCertificate _, AcmeCommand.StopAcme _ ->
                 Optional.of("say where certificates come from");
+            default -> reachesMachines(command);
+        };
+    }
+
+    /// The part of that by which a command would have nodes run programs or write to folders.
+    public static Optional<String> reachesMachines(Command command) {
+        return switch (command) {
+            case Command.Request request -> reachesMachines(request.command());
+            case Command.CreateResource c -> forbids(c.type(), c.properties());
+            case Command.CreateGroup c ->
+                c.planned().resources().stream()
+                        .flatMap(resource -> forbids(resource.type(), resource.properties()).stream())
+                        .findFirst();
+            case Command.SetResourceProperty c when Programs.decidesWhatRuns(c.property()) -> Optional.of(PROGRAMS);
             default -> Optional.empty();
         };
     }

@@ -69,6 +69,8 @@ public final class FrontEnd implements AutoCloseable {
     private final Pop3Server pop3;
     private final Pop3Ports pop3Ports;
     private final Doors doors;
+    private final HttpsPort https;
+    private final HttpRelay http;
     private final Drain drain;
     private final HeldAddresses addresses;
     private final Tunnels tunnels = new Tunnels();
@@ -82,7 +84,10 @@ public final class FrontEnd implements AutoCloseable {
         this.routes = new Routes(links::link);
         this.nodes = new KnownNodes(settings.nodes(), links::peers);
         RefusedNodes refused = new RefusedNodes(identity.revocation()::refuse, System::currentTimeMillis);
-        this.doors = new Doors(settings.listeners(), this::listen);
+        SortedMap<Port, InetSocketAddress> mailPorts = new TreeMap<>(settings.listeners());
+        this.https = new HttpsPort(Optional.ofNullable(mailPorts.remove(Port.HTTPS)), this::listen);
+        this.doors = new Doors(mailPorts, this::listen);
+        this.http = HttpRelay.ofFrontEnd(links::standing, doors::areShut);
         this.pop3Ports = new Pop3Ports(doors);
         this.drain = new Drain(settings.name(), new Draining());
         this.addresses = HeldAddresses.real(settings.name(), new Visitors());
@@ -121,6 +126,7 @@ public final class FrontEnd implements AutoCloseable {
         FrontEnd frontEnd = new FrontEnd(settings, identity);
         try {
             frontEnd.doors.open();
+            frontEnd.https.open();
         } catch (IOException | RuntimeException e) {
             frontEnd.close();
             throw e;
@@ -165,6 +171,7 @@ public final class FrontEnd implements AutoCloseable {
         @Override
         public void arrive(InetAddress address) throws IOException {
             doors.add(address);
+            https.add(address);
         }
 
         @Override
@@ -175,6 +182,7 @@ public final class FrontEnd implements AutoCloseable {
                     .toList();
             endRelays(theirs, "This server's address moves to another machine, connect again", LEAVE_DEADLINE);
             doors.remove(address, LEAVE_DEADLINE);
+            https.remove(address);
             tunnels.end(address::equals, LEAVE_DEADLINE);
         }
     }
@@ -186,7 +194,7 @@ public final class FrontEnd implements AutoCloseable {
                 address,
                 settings.limits(),
                 Optional.of(settings.tls()),
-                port == Port.IMAPS || port == Port.POP3S || port == Port.SUBMISSIONS,
+                port == Port.IMAPS || port == Port.POP3S || port == Port.SUBMISSIONS || port == Port.HTTPS,
                 ServiceGate.alwaysOpen(),
                 mail ? SmtpServer::farewell : port.pop3() ? Pop3Server::farewell : ImapServer::farewell,
                 settings.balancers());
@@ -197,6 +205,7 @@ public final class FrontEnd implements AutoCloseable {
                     case SUBMISSION, SUBMISSIONS -> client -> smtp.serve(client, Role.SUBMISSION, reception);
                     case IMAP, IMAPS -> client -> serve(imap, client);
                     case POP3, POP3S -> client -> serve(pop3, client);
+                    case HTTPS -> http::serve;
                 });
     }
 
@@ -282,11 +291,13 @@ public final class FrontEnd implements AutoCloseable {
         nodes.names()
                 .forEach(node ->
                         linked.put(node, links.link(KnownNodes.PEER + node).isPresent()));
+        SortedMap<String, Integer> ports = doors.ports();
+        https.address().ifPresent(at -> ports.put(Port.HTTPS.word(), at.getPort()));
         return new FrontEndStatus(
                 settings.name(),
                 ProcessHandle.current().pid(),
                 doors.host(),
-                doors.ports(),
+                ports,
                 relays.size(),
                 doors.connections(),
                 linked,
@@ -320,7 +331,7 @@ public final class FrontEnd implements AutoCloseable {
 
     /// Where it listens for something, with the port that was bound.
     public Optional<InetSocketAddress> address(Port port) {
-        return doors.address(port);
+        return port == Port.HTTPS ? https.address() : doors.address(port);
     }
 
     /// Sends all clients away, each at the end of a response, and ends the links.
@@ -333,6 +344,7 @@ public final class FrontEnd implements AutoCloseable {
         endRelays("This server is going down, connect again");
         doors.shut();
         doors.sendAway(CLOSE_DEADLINE);
+        https.close(LEAVE_DEADLINE);
         tunnels.end(_ -> true, CLOSE_DEADLINE);
         locator.close();
         reception.close();

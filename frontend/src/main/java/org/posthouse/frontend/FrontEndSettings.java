@@ -58,7 +58,9 @@ public record FrontEndSettings(
         /// POP3, with STLS.
         POP3("pop3"),
         /// POP3 in TLS from the first byte.
-        POP3S("pop3s");
+        POP3S("pop3s"),
+        /// The console and the API.
+        HTTPS("https");
 
         private final String word;
 

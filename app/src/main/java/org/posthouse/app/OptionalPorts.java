@@ -4,8 +4,8 @@ import java.util.Map;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import picocli.CommandLine.Option;
 
-/// Where a front end that joins offers POP3.
-final class Pop3PortOptions {
+/// The ports of a front end that joins without which it still runs: POP3 and HTTPS.
+final class OptionalPorts {
     @Option(
             names = "--pop3-port",
             paramLabel = "PORT",
@@ -20,8 +20,15 @@ final class Pop3PortOptions {
             description = "POP3 with implicit TLS (default: 995).")
     private int tls;
 
+    @Option(
+            names = "--https-port",
+            paramLabel = "PORT",
+            defaultValue = "443",
+            description = "The console and the API; 0 for none (default: 443).")
+    private int https;
+
     /// By the words of [Port].
     Map<String, Integer> ports() {
-        return Map.of(Port.POP3.word(), plain, Port.POP3S.word(), tls);
+        return Map.of(Port.POP3.word(), plain, Port.POP3S.word(), tls, Port.HTTPS.word(), https);
     }
 }

@@ -1,0 +1,150 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Method;
+import io.helidon.webserver.http.HttpRules;
+import io.helidon.webserver.http.HttpService;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+import org.posthouse.monitoring.Monitoring;
+
+/// The routes for programs: `/api` and `/metrics`. They take bearer tokens only, so no page can forge a request.
+public final class Api implements HttpService {
+    static final String TASKS = "/api/tasks";
+
+    private static final int TOKENS_MAX = 50_000;
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxTokenCount(TOKENS_MAX)
+                            .build())
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    private final Operations operations;
+    private final Guard guard;
+    private final Function<String, Monitoring.Scrape> metrics;
+    private final String version;
+    private byte[] description;
+
+    /// @param metrics by the request's `Accept`
+    /// @param version of the program
+    public Api(Operations operations, Guard guard, Function<String, Monitoring.Scrape> metrics, String version) {
+        this.operations = operations;
+        this.guard = guard;
+        this.metrics = metrics;
+        this.version = version;
+    }
+
+    @Override
+    public void routing(HttpRules rules) {
+        rules.get("/api/openapi.json", (_, response) -> response.header("Content-Type", "application/json")
+                        .send(description()))
+                .get(TASKS, (request, response) -> send(response, operations.tasks(caller(request))))
+                .get(
+                        TASKS + "/{id}",
+                        (request, response) -> send(
+                                response,
+                                operations.task(
+                                        caller(request),
+                                        request.path().pathParameters().get("id"))))
+                .any("/api/*", this::operate)
+                .get("/metrics", this::scrape);
+    }
+
+    private synchronized byte[] description() throws IOException {
+        if (description == null) {
+            description = JSON.writeValueAsBytes(OpenApi.of(operations.all(), version));
+        }
+        return description;
+    }
+
+    private void scrape(ServerRequest request, ServerResponse response) throws IOException {
+        caller(request).require(Permission.METRICS);
+        Monitoring.Scrape scrape =
+                metrics.apply(request.headers().value(HeaderNames.ACCEPT).orElse(""));
+        response.header("Content-Type", scrape.contentType()).send(scrape.body().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void operate(ServerRequest request, ServerResponse response) throws IOException {
+        Caller caller = caller(request);
+        Operation operation = operations.named(request.path()
+                .path()
+                .substring("/api".length())
+                .replace('/', ' ')
+                .strip());
+        Method method = operation.safe() ? Method.GET : Method.POST;
+        if (!request.prologue().method().equals(method)) {
+            response.header("Allow", method.text());
+            throw new Problem(405, "'" + operation.name() + "' takes " + method.text());
+        }
+        ObjectNode arguments = operation.safe() ? query(request) : body(request);
+        if (operation.task()) {
+            Task task = operations.start(caller, operation.name(), arguments);
+            send(response.status(202).header("Location", TASKS + "/" + task.id()), task);
+        } else {
+            send(response, operations.run(caller, operation.name(), arguments));
+        }
+    }
+
+    private Caller caller(ServerRequest request) throws IOException {
+        String[] words = request.headers()
+                .first(HeaderNames.AUTHORIZATION)
+                .orElse("")
+                .strip()
+                .split(" +");
+        if (words.length != 2 || !words[0].equalsIgnoreCase("Bearer")) {
+            throw new Problem(401, "send a token in the header 'Authorization: Bearer TOKEN'");
+        }
+        return guard.bearer(words[1], HttpServer.client(request))
+                .orElseThrow(() -> new Problem(401, "the token is wrong, revoked or expired"));
+    }
+
+    private static ObjectNode query(ServerRequest request) {
+        ObjectNode arguments = JSON.createObjectNode();
+        for (String name : request.query().names()) {
+            List<String> values = request.query().all(name);
+            (values.isEmpty() ? List.of("true") : values).forEach(arguments.putArray(name)::add);
+        }
+        return arguments;
+    }
+
+    /// Whatever its content type says: `curl -d` calls it a form.
+    private static ObjectNode body(ServerRequest request) throws IOException {
+        if (!request.query().isEmpty()) {
+            throw new Problem(400, "POST takes its arguments as a JSON object in the body, not in the URL");
+        }
+        if (!request.content().hasEntity()) {
+            return JSON.createObjectNode();
+        }
+        try (InputStream in = request.content().inputStream()) {
+            JsonNode body = JSON.readTree(in.readAllBytes());
+            if (body instanceof ObjectNode object) {
+                return object;
+            }
+            throw new Problem(400, "the body is not a JSON object");
+        } catch (JsonProcessingException e) {
+            throw new Problem(400, "the body is not JSON: " + e.getOriginalMessage());
+        } catch (CharConversionException _) {
+            throw new Problem(400, "the body is not JSON in UTF-8");
+        }
+    }
+
+    private static void send(ServerResponse response, Object value) throws IOException {
+        response.header("Content-Type", "application/json").send(JSON.writeValueAsBytes(value));
+    }
+}

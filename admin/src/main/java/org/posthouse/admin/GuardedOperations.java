@@ -1,0 +1,115 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/// Checks arguments and permissions, and runs each operation inside the [Guard], on a platform thread: one that
+/// computes for long takes no carrier from mail sessions.
+public final class GuardedOperations implements Operations {
+    private static final int RUNNING_MAX = 16;
+    private static final Duration TURN_WITHIN = Duration.ofSeconds(10);
+    private static final Duration RESULT_WITHIN = Duration.ofSeconds(90);
+
+    private final Commands commands;
+    private final Guard guard;
+    private final Tasks tasks;
+    private final Semaphore turns = new Semaphore(RUNNING_MAX, true);
+
+    public GuardedOperations(Commands commands, Guard guard, Tasks tasks) {
+        this.commands = commands;
+        this.guard = guard;
+        this.tasks = tasks;
+    }
+
+    private record Call(Caller caller, Operation operation, ObjectNode arguments) {}
+
+    @Override
+    public List<Operation> all() {
+        return commands.operations();
+    }
+
+    @Override
+    public JsonNode run(Caller caller, String name, ObjectNode arguments) {
+        Call call = call(caller, name, arguments);
+        try {
+            if (!turns.tryAcquire(TURN_WITHIN.toSeconds(), TimeUnit.SECONDS)) {
+                throw new Problem(503, "too many operations are running; try again");
+            }
+            return CompletableFuture.supplyAsync(
+                            () -> guarded(call, _ -> {}),
+                            Thread.ofPlatform().daemon().name("operation")::start)
+                    .whenComplete((_, _) -> turns.release())
+                    .get(RESULT_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw Problem.of(e.getCause());
+        } catch (TimeoutException _) {
+            throw new Problem(
+                    504, "'" + name + "' has not ended within " + RESULT_WITHIN.toSeconds() + " s, and goes on");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Problem(503, "the node is stopping");
+        }
+    }
+
+    @Override
+    public Task start(Caller caller, String name, ObjectNode arguments) {
+        Call call = call(caller, name, arguments);
+        if (!caller.may(call.operation.permission())) {
+            var _ = guarded(call, _ -> {}); // Refuses at once, and the guard records it.
+        }
+        return tasks.start(
+                name, call.operation.redacted(call.arguments), caller.name(), progress -> guarded(call, progress));
+    }
+
+    /// Auditors see that a task ran, but not what it printed.
+    @Override
+    public Task task(Caller caller, String id) {
+        Task task = tasks.find(id)
+                .filter(found -> visible(caller, found))
+                .orElseThrow(() -> new Problem(404, "there is no such task, or it is no longer kept"));
+        return owns(caller, task) ? task : task.summary();
+    }
+
+    @Override
+    public List<Task> tasks(Caller caller) {
+        return tasks.all().stream().filter(task -> visible(caller, task)).toList();
+    }
+
+    private static boolean owns(Caller caller, Task task) {
+        return caller.name().equals(task.caller()) || caller.role() == Role.CLUSTER;
+    }
+
+    private static boolean visible(Caller caller, Task task) {
+        return owns(caller, task) || (caller.may(Permission.VIEW_AUDIT) && !caller.limited());
+    }
+
+    private Call call(Caller caller, String name, ObjectNode given) {
+        Operation operation = named(name);
+        ObjectNode arguments = Arguments.checked(operation, given);
+        return new Call(caller, operation.needing(commands.permission(operation, arguments)), arguments);
+    }
+
+    private JsonNode guarded(Call call, Consumer<String> progress) {
+        try {
+            return guard.run(call.caller, call.operation, call.arguments, () -> {
+                try {
+                    call.caller.require(call.operation.permission());
+                } catch (DeniedException e) {
+                    throw Problem.of(e);
+                }
+                return commands.run(call.caller, call.operation, call.arguments, progress);
+            });
+        } catch (IOException e) {
+            throw Problem.of(e);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.posthouse.admin.Task.State;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.Opening;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The cluster's tasks, in the nodes' memory, so that they need no quorum. A task's node sends the others a copy when
+/// it starts and when it ends. A running task is interrupted if its node has no link, or no longer knows of it.
+public final class Tasks implements LinkService {
+    /// Of calls between nodes: with a task to keep, or empty to ask for the task in the field `id`, or for all.
+    public static final String KIND = "tasks";
+
+    static final int RUNNING_MAX = 16;
+    static final int KEPT_MAX = 200;
+    private static final int KEPT_BYTES_MAX = 8 << 20;
+    private static final int RESULT_BYTES_MAX = 3 << 20;
+    private static final int ARGUMENT_BYTES_MAX = 4096;
+    private static final int LINES_MAX = 100;
+    private static final int LINE_CHARACTERS_MAX = 500;
+    private static final String ALL = "";
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);
+    private static final Logger LOG = LoggerFactory.getLogger(Tasks.class);
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private final String node;
+    private final Supplier<List<Link>> others;
+    private final InstantSource clock;
+    private final Semaphore places = new Semaphore(RUNNING_MAX);
+    private final Map<String, Kept> kept = new LinkedHashMap<>(); // oldest first
+
+    private record Kept(Task task, int bytes) {}
+
+    /// @param others the standing links to the other nodes
+    public Tasks(String node, Supplier<List<Link>> others, InstantSource clock) {
+        this.node = node;
+        this.others = others;
+        this.clock = clock;
+    }
+
+    /// @param work is given where to report its progress
+    Task start(String operation, ObjectNode arguments, String caller, Function<Consumer<String>, JsonNode> work) {
+        if (!places.tryAcquire()) {
+            throw new Problem(503, RUNNING_MAX + " tasks are running on " + node + "; try again");
+        }
+        String id = UUID.randomUUID().toString();
+        Task task = new Task(
+                id,
+                operation,
+                within(ARGUMENT_BYTES_MAX, arguments),
+                caller,
+                node,
+                clock.millis(),
+                State.RUNNING,
+                List.of(),
+                NullNode.getInstance());
+        publish(task);
+        var _ = CompletableFuture.supplyAsync(
+                        () -> work.apply(line -> report(id, line)),
+                        Thread.ofPlatform().daemon().name("task")::start)
+                .whenComplete((result, failure) -> {
+                    places.release();
+                    JsonNode outcome = failure == null
+                            ? result
+                            : Problem.of(failure.getCause()).json();
+                    publish(task.with(
+                            failure == null ? State.SUCCEEDED : State.FAILED,
+                            here(id).getFirst().progress(),
+                            within(RESULT_BYTES_MAX, outcome)));
+                });
+        return task;
+    }
+
+    Optional<Task> find(String id) {
+        if (!id.matches("[0-9a-f-]{36}")) {
+            return Optional.empty();
+        }
+        return here(id).stream()
+                .filter(task -> task.state() != State.RUNNING || runsHere(task))
+                .findFirst()
+                .or(() -> gather(id).stream().findFirst());
+    }
+
+    /// Summaries, newest first.
+    List<Task> all() {
+        return gather(ALL);
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+        if (request.length == 0) {
+            return bytes(here(head.field("id")));
+        }
+        keep(JSON.readValue(request, Task.class), request.length);
+        return bytes(List.of());
+    }
+
+    private List<Task> gather(String id) {
+        Map<String, List<Task>> answers = askOthers(id, new byte[0]);
+        answers.put("node:" + node, here(id));
+        Map<String, Task> best = new HashMap<>();
+        answers.forEach((peer, tasks) -> tasks.stream()
+                .filter(task -> task.state() != State.RUNNING || peer.equals("node:" + task.node()))
+                .forEach(task ->
+                        best.merge(task.id(), task, (one, other) -> one.state() == State.RUNNING ? other : one)));
+        answers.values().stream()
+                .flatMap(List::stream)
+                .forEach(copy -> best.computeIfAbsent(copy.id(), _ -> confirmed(copy)));
+        return best.values().stream()
+                .sorted(Comparator.comparingLong(Task::started).reversed())
+                .toList();
+    }
+
+    /// A running task that its node has not listed: it may have started since, or the node may be slow.
+    private Task confirmed(Task copy) {
+        for (Link link : others.get()) {
+            if (link.peer().equals("node:" + copy.node())
+                    && ask(link, copy.id(), new byte[0])
+                            .map(known -> !known.isEmpty())
+                            .orElseGet(link::up)) {
+                return copy;
+            }
+        }
+        String detail = copy.node() + " ran this task, and has stopped or cannot be reached. The cluster goes on with"
+                + " what it had accepted: check the status before you try again";
+        return copy.with(State.INTERRUPTED, copy.progress(), new Problem(503, detail).json());
+    }
+
+    private void publish(Task task) {
+        byte[] bytes = bytes(task);
+        keep(task, bytes.length);
+        var _ = askOthers(task.id(), bytes);
+    }
+
+    private Map<String, List<Task>> askOthers(String id, byte[] request) {
+        Map<String, List<Task>> answers = new ConcurrentHashMap<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Link link : others.get()) {
+                threads.execute(() -> ask(link, id, request).ifPresent(tasks -> answers.put(link.peer(), tasks)));
+            }
+        }
+        return answers;
+    }
+
+    private static Optional<List<Task>> ask(Link link, String id, byte[] request) {
+        try {
+            byte[] answer = link.call(new Opening(KIND, new TreeMap<>(Map.of("id", id))), request, ANSWER_WITHIN);
+            return Optional.of(List.of(JSON.readValue(answer, Task[].class)));
+        } catch (IOException e) {
+            LOG.debug("{} does not answer about tasks: {}", link.peer(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private synchronized List<Task> here(String id) {
+        return id.equals(ALL)
+                ? kept.values().stream().map(each -> each.task.summary()).toList()
+                : Optional.ofNullable(kept.get(id)).map(Kept::task).stream().toList();
+    }
+
+    private synchronized void report(String id, String line) {
+        kept.computeIfPresent(id, (_, old) -> {
+            List<String> lines = new ArrayList<>(old.task.progress());
+            lines.add(line.substring(0, Math.min(line.length(), LINE_CHARACTERS_MAX)));
+            if (lines.size() > LINES_MAX) {
+                lines.removeFirst();
+            }
+            return new Kept(old.task.with(old.task.state(), List.copyOf(lines), old.task.result()), old.bytes);
+        });
+    }
+
+    private synchronized void keep(Task task, int bytes) {
+        Kept old = kept.remove(task.id());
+        // The copy of its start may come after that of its end.
+        kept.put(task.id(), old != null && task.state() == State.RUNNING ? old : new Kept(task, bytes));
+        int total = kept.values().stream().mapToInt(Kept::bytes).sum();
+        var oldest = kept.values().iterator();
+        while (oldest.hasNext() && (kept.size() > KEPT_MAX || total > KEPT_BYTES_MAX)) {
+            Kept each = oldest.next();
+            if (!runsHere(each.task)) {
+                total -= each.bytes;
+                oldest.remove();
+            }
+        }
+    }
+
+    private boolean runsHere(Task task) {
+        return task.state() == State.RUNNING && task.node().equals(node);
+    }
+
+    private static JsonNode within(int bytesMax, JsonNode value) {
+        return bytes(value).length <= bytesMax
+                ? value
+                : JSON.createObjectNode().put("omitted", "more than " + bytesMax + " bytes");
+    }
+
+    private static byte[] bytes(Object value) {
+        return JSON.valueToTree(value).toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

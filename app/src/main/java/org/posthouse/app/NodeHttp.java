@@ -1,0 +1,59 @@
+package org.posthouse.app;
+
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import org.posthouse.admin.Api;
+import org.posthouse.admin.Guard;
+import org.posthouse.admin.GuardedOperations;
+import org.posthouse.admin.HttpServer;
+import org.posthouse.admin.Operations;
+import org.posthouse.admin.Tasks;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.cluster.Node;
+import org.posthouse.frontend.HttpRelay;
+import org.posthouse.monitoring.Monitoring;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.LinkServices;
+import org.posthouse.wire.LinkStream;
+
+/// Wires a node to `admin`: answers the requests that an [HttpRelay] brings. The server is built at the first one.
+final class NodeHttp implements LinkService {
+    private final ServingNode node;
+    private final Monitoring monitoring;
+    private final Tasks tasks;
+    private HttpServer server;
+
+    NodeHttp(ServingNode node, Monitoring monitoring) {
+        this.node = node;
+        this.monitoring = monitoring;
+        this.tasks = new Tasks(node.node(), node::links, InstantSource.system());
+    }
+
+    void register(LinkServices services) throws IOException {
+        ClusterFolder.delete(node.workplace().dir()); // uploads that a crash has left
+        services.register(Tasks.KIND, LinkServices::nodes, tasks);
+        services.register(HttpRelay.KIND, LinkServices::everyone, this);
+    }
+
+    @Override
+    public void stream(Link from, LinkStream stream) throws IOException {
+        Node self = node.image().nodes().get(node.node());
+        if (self == null || self.witness()) {
+            stream.reset(node.node() + " is a witness, or still starting");
+            return;
+        }
+        HttpRelay.accept(from, stream);
+        server().serve(stream);
+    }
+
+    private synchronized HttpServer server() {
+        if (server == null) {
+            Guard guard = Guard.CLOSED;
+            Operations operations = new GuardedOperations(new RemoteCommands(node), guard, tasks);
+            server = new HttpServer(List.of(new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE)));
+        }
+        return server;
+    }
+}

@@ -1,0 +1,54 @@
+package org.posthouse.app;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.DeniedException;
+import org.posthouse.admin.Operation;
+import org.posthouse.admin.Permission;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.RestrictedRole;
+
+/// Bound while a command runs inside a node for the HTTP API.
+///
+/// @param password the answer if the command asks for one
+/// @param reported the version of the image up to which events have been told
+record RemoteCall(
+        ServingNode node,
+        Caller caller,
+        Operation operation,
+        Optional<String> password,
+        Consumer<String> progress,
+        AtomicLong reported) {
+    static final ScopedValue<RemoteCall> CURRENT = ScopedValue.newInstance();
+
+    /// Empty on the command line.
+    static Optional<RemoteCall> current() {
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+    }
+
+    /// Tells what has happened in the cluster meanwhile, as progress.
+    void reportEvents() {
+        ClusterImage image = node.image();
+        long before = reported.getAndSet(image.version());
+        if (caller.may(Permission.VIEW_CLUSTER)) {
+            image.history().stream()
+                    .filter(entry -> entry.version() > before)
+                    .forEach(entry -> progress.accept(entry.text()));
+        }
+    }
+
+    /// Called before the command is submitted. Front ends see every token, so none may lead to a node's machine.
+    void require(Command command) throws IOException {
+        if (!operation.changes()) {
+            throw new DeniedException("'" + operation.name() + "' may not change the cluster");
+        }
+        Optional<String> reach = RestrictedRole.reachesMachines(command);
+        if (reach.isPresent()) {
+            throw new DeniedException("only the command line may " + reach.get());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package org.posthouse.frontend;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.hc.core5.http.ContentLengthStrategy;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpMessage;
+import org.apache.hc.core5.http.ProtocolException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
+import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
+import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
+import org.apache.hc.core5.http.impl.io.IdentityInputStream;
+import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
+
+/// Where HTTP/1.1 messages begin and end (RFC 9112, 6). Each is parsed and framed anew, so that the node cannot take it
+/// for anything else than the relay did.
+final class HttpFraming {
+    static final Http1Config LIMITS =
+            Http1Config.custom().setMaxLineLength(8192).setMaxHeaderCount(100).build();
+
+    /// RFC 9110, 7.6.1
+    private static final List<String> HOP_BY_HOP = List.of(
+            "Connection", "Keep-Alive", "Proxy-Connection", "TE", "Trailer", "Transfer-Encoding", "Upgrade", "Expect");
+
+    private static final int BUFFER_BYTES = 8192;
+
+    private HttpFraming() {}
+
+    interface Sink {
+        void send(byte[] part) throws IOException;
+    }
+
+    static SessionInputBufferImpl buffer() {
+        return new SessionInputBufferImpl(BUFFER_BYTES, LIMITS.getMaxLineLength());
+    }
+
+    /// Of the body, or one of the negative constants of [ContentLengthStrategy].
+    static long length(HttpMessage head) throws HttpException {
+        if (head.countHeaders("Transfer-Encoding") + head.countHeaders("Content-Length") > 1) {
+            throw new ProtocolException("the length of the body is given twice");
+        }
+        return DefaultContentLengthStrategy.INSTANCE.determineLength(head);
+    }
+
+    /// Reading it fails if it is cut short.
+    static InputStream body(long length, SessionInputBufferImpl buffer, InputStream in) {
+        return length >= 0
+                ? new ContentLengthInputStream(buffer, in, length)
+                : length == ContentLengthStrategy.CHUNKED
+                        ? new ChunkedInputStream(buffer, in, LIMITS)
+                        : new IdentityInputStream(buffer, in);
+    }
+
+    /// A head for the next hop.
+    static byte[] head(String firstLine, HttpMessage message, boolean chunked, boolean last) {
+        StringBuilder head = new StringBuilder(firstLine).append("\r\n");
+        for (Header header : message.getHeaders()) {
+            if (HOP_BY_HOP.stream().noneMatch(header.getName()::equalsIgnoreCase)) {
+                head.append(header.getName())
+                        .append(": ")
+                        .append(header.getValue())
+                        .append("\r\n");
+            }
+        }
+        head.append(chunked ? "Transfer-Encoding: chunked\r\n" : "").append(last ? "Connection: close\r\n" : "");
+        return head.append("\r\n").toString().getBytes(ISO_8859_1);
+    }
+
+    /// Passes each part on as soon as it comes, as server-sent events need.
+    static void copy(InputStream body, boolean chunked, Sink to) throws IOException {
+        byte[] part = new byte[BUFFER_BYTES];
+        for (int count = body.read(part); count > 0; count = body.read(part)) {
+            to.send(chunked ? chunk(part, count) : Arrays.copyOf(part, count));
+        }
+        if (chunked) {
+            to.send(chunk(part, 0));
+        }
+    }
+
+    private static byte[] chunk(byte[] part, int count) {
+        ByteArrayOutputStream chunk = new ByteArrayOutputStream(count + 8);
+        chunk.writeBytes((Integer.toHexString(count) + "\r\n").getBytes(ISO_8859_1));
+        chunk.write(part, 0, count);
+        chunk.writeBytes("\r\n".getBytes(ISO_8859_1));
+        return chunk.toByteArray();
+    }
+}
