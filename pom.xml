@@ -67,6 +67,7 @@
     <commons-io.version>2.20.0</commons-io.version>
     <dnsjava.version>3.6.5</dnsjava.version>
     <jte.version>3.2.5</jte.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
     <!-- These two are also part of the paths in console's Assets. -->
     <htmx.version>2.0.4</htmx.version>
     <pico.version>2.1.1</pico.version>
@@ -144,6 +145,7 @@
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
+      <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId><version>${qrcodegen.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>picocss__pico</artifactId><version>${pico.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>

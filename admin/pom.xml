@@ -6,6 +6,7 @@
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>monitoring</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>frontend</artifactId></dependency>

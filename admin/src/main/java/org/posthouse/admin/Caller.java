@@ -28,6 +28,9 @@ public record Caller(String name, Role role, List<String> domains, String client
 
     /// Whether an address or a domain is within the caller's domains.
     public boolean sees(String addressOrDomain) {
+        if (role == Role.SELF && addressOrDomain.contains("@")) {
+            return addressOrDomain.equalsIgnoreCase(name);
+        }
         String domain = addressOrDomain.substring(addressOrDomain.lastIndexOf('@') + 1);
         return !limited() || domains.contains(domain.toLowerCase(Locale.ROOT));
     }

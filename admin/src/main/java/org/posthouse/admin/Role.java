@@ -25,6 +25,8 @@ public enum Role {
     READ_ONLY,
     /// For tokens only.
     METRICS,
+    /// Never granted: in it, people's own page runs operations on their own address.
+    SELF,
     /// Everybody else: their own page and no more.
     USER;
 
@@ -32,7 +34,7 @@ public enum Role {
     public Set<Permission> permissions() {
         return switch (this) {
             case CLUSTER -> EnumSet.allOf(Permission.class);
-            case DOMAIN ->
+            case DOMAIN, SELF ->
                 EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD, MANAGE_PEOPLE, VIEW_QUARANTINE, MANAGE_QUARANTINE);
             case HELP_DESK -> EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD);
             case READ_ONLY -> EnumSet.of(Permission.METRICS, VIEW_CLUSTER, VIEW_PEOPLE, TRACE, VIEW_AUDIT);
@@ -52,7 +54,7 @@ public enum Role {
     /// @throws IllegalArgumentException if there is none
     public static Role parse(String word) {
         return Arrays.stream(values())
-                .filter(role -> role != USER)
+                .filter(role -> role != USER && role != SELF)
                 .filter(role -> role.name().replace("_", "").equalsIgnoreCase(word.replaceAll("[-_ ]", "")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no role '" + word

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Decides commands about domains, users and aliases.
 final class DirectoryDecisions {
@@ -105,11 +106,16 @@ final class DirectoryDecisions {
             return fromLdap("the password of " + canonical(command.address()));
         }
         String sessions = image.featureLevel() < Certificates.SIGNED_LEVEL ? "; " + NOT_SIGNED_OUT : "";
-        return change(
+        List<Event> revoked = Optional.ofNullable(image.directory().users().get(canonical(command.address())))
+                .map(user -> UserRecords.dropped(image.registry(), UserRecords.APP_PASSWORDS, user))
+                .orElse(List.of());
+        Decision set = change(
                 image,
                 command.address(),
                 user -> user.withPassword(command.passwordHash()).signedOutAfter(image),
-                "password changed" + sessions);
+                "password changed" + sessions + (revoked.isEmpty() ? "" : ", app passwords revoked"));
+        return new Decision(
+                Stream.concat(set.events().stream(), revoked.stream()).toList(), set.reply());
     }
 
     static Decision signOut(ClusterImage image, String address) {

@@ -44,6 +44,7 @@ final class RemovedUsers {
         }
         List<Event> events = new ArrayList<>(List.of(new Event.UserRemoved(address)));
         events.addAll(mail.events());
+        events.addAll(UserRecords.dropped(image.registry(), UserRecords.PREFIX, user));
         return new Decision(
                 List.copyOf(events),
                 Reply.done("user " + address + " removed; " + mail.reply().message()));

@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UserRecords;
 import org.posthouse.wire.SaslPrep;
 import org.posthouse.wire.ScramSalt;
 import org.posthouse.wire.Secret;
@@ -31,6 +33,7 @@ public final class Directory {
     private final TokenVerifier tokens;
     private final ExternalPasswords external;
     private final Redirects redirects;
+    private final Supplier<Registry> registry;
     private final ForeignDomains foreign = new ForeignDomains();
 
     /// The newest image, by a linearizable read of the cluster group.
@@ -77,6 +80,19 @@ public final class Directory {
             TokenVerifier tokens,
             ExternalPasswords external,
             Redirects redirects) {
+        this(local, newest, passwords, cluster, tokens, external, redirects, () -> Registry.EMPTY);
+    }
+
+    private Directory(
+            Supplier<DirectoryImage> local,
+            Newest newest,
+            PasswordVerifier passwords,
+            Supplier<String> cluster,
+            TokenVerifier tokens,
+            ExternalPasswords external,
+            Redirects redirects,
+            Supplier<Registry> registry) {
+        this.registry = registry;
         this.external = external;
         this.redirects = redirects;
         this.local = local;
@@ -84,6 +100,11 @@ public final class Directory {
         this.passwords = passwords;
         this.cluster = cluster;
         this.tokens = tokens;
+    }
+
+    /// The same for mail protocols: it takes [AppPassword]s, and no other password of who has a second factor.
+    public Directory withAppPasswords(Supplier<Registry> kept) {
+        return new Directory(local, newest, passwords, cluster, tokens, external, redirects, kept);
     }
 
     /// Who receives mail for an address.
@@ -160,7 +181,13 @@ public final class Directory {
             return issuedFor.isEmpty() ? new LogIn.Refused() : logInByToken(name, issuedFor.get());
         }
         try {
-            return logIn(name, (_, user) -> accept(user, secret), () -> waste(secret));
+            LogIn outcome = logIn(name, (_, user) -> acceptAny(user, secret), () -> waste(secret));
+            // A refusal has made this node catch up, perhaps on a new app password.
+            return outcome instanceof LogIn.Accepted
+                    ? outcome
+                    : named(name)
+                            .flatMap(user -> AppPassword.logIn(registry.get(), user, secret))
+                            .orElse(outcome);
         } catch (UncheckedIOException e) {
             throw e.getCause(); // too many wait to be checked
         }
@@ -255,6 +282,18 @@ public final class Directory {
             return new LogIn.Refused();
         }
         return check.of(image, user.get());
+    }
+
+    private LogIn acceptAny(User user, Secret secret) throws IOException {
+        Optional<LogIn> byApp = AppPassword.logIn(registry.get(), user, secret);
+        if (byApp.isPresent()) {
+            return byApp.get();
+        }
+        if (registry.get().get(UserRecords.SECOND_FACTORS, user.storedAs()).isPresent()) {
+            waste(secret);
+            return new LogIn.Refused();
+        }
+        return accept(user, secret);
     }
 
     private LogIn accept(User user, Secret secret) throws IOException {

@@ -124,7 +124,7 @@ public record ScramCredential(ScramSalt salt, String storedKey, String serverKey
         return Base64.getEncoder().encodeToString(octets);
     }
 
-    private static byte[] sha256(byte[] octets) {
+    static byte[] sha256(byte[] octets) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(octets);
         } catch (GeneralSecurityException e) {

@@ -1,5 +1,6 @@
 package org.posthouse.wire;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
@@ -34,11 +35,20 @@ public final class AccessLog {
     /// @param mechanism one that is known here
     /// @param user the address of who is logged in, else what the client said
     public static void login(Result result, Duplex client, String service, String mechanism, String user) {
+        login(result, where(client, service), mechanism, user);
+    }
+
+    /// Notes a sign-in to the console, or a wrong token, on the node that served it.
+    public static void webLogin(Result result, InetAddress client, String mechanism, String user) {
+        login(result, "client=" + LoginFailure.text(client) + " service=https tls=yes", mechanism, user);
+    }
+
+    private static void login(Result result, String where, String mechanism, String user) {
         LOGINS.add(result, 1);
         LOG.info(
                 "login result={} {} mechanism={} user={}",
                 result.name().toLowerCase(Locale.ROOT),
-                where(client, service),
+                where,
                 mechanism.toUpperCase(Locale.ROOT),
                 LogText.quoted(user));
     }

@@ -1,0 +1,155 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.posthouse.admin.QuorumReader.Read;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Reply;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.directory.Directory;
+import org.posthouse.directory.LoginGuard;
+import org.posthouse.wire.AccessLog;
+import org.posthouse.wire.LinkServices;
+import org.posthouse.wire.LoginThrottle;
+
+/// Who may do what, as one node sees it: turns cookies and tokens into [Caller]s. Each request is judged by the newest
+/// image, so a revocation counts at once on every node.
+public final class Access {
+    final ClusterView cluster;
+    final QuorumReader reader;
+    final SignInMemory memory;
+    final WebSessions sessions;
+    final SecondFactors factors;
+
+    private final Audit audit;
+    private final InstantSource clock;
+    private final SignIn signIn;
+
+    /// @param directory one that knows no app passwords
+    /// @param nanos a monotonic clock
+    public Access(
+            ClusterView cluster,
+            Directory directory,
+            SecondFactors.Sealing sealing,
+            Audit audit,
+            LoginThrottle.Limits limits,
+            InstantSource clock,
+            LongSupplier nanos) {
+        this.cluster = cluster;
+        this.audit = audit;
+        this.clock = clock;
+        reader = new QuorumReader(cluster);
+        memory = new SignInMemory(cluster, limits, clock, nanos);
+        sessions = new WebSessions(cluster, memory, clock);
+        factors = new SecondFactors(sealing);
+        signIn = new SignIn(this, new LoginGuard(directory, limits, nanos, _ -> {}));
+    }
+
+    /// Offers what other nodes need.
+    public void register(LinkServices services) {
+        services.register(SignInMemory.KIND, LinkServices::nodes, memory);
+    }
+
+    public SignIn signIn() {
+        return signIn;
+    }
+
+    public Audit audit() {
+        return audit;
+    }
+
+    /// Milliseconds since 1970.
+    public long now() {
+        return clock.millis();
+    }
+
+    /// Whose session a cookie is; empty if it is none, or over.
+    public Optional<SignedIn> session(String secret, InetAddress client) {
+        Read read = reader.read();
+        return sessions.find(read.image(), secret, WebSession.Stage.SIGNED_IN)
+                .map(session -> judge(read, session, client));
+    }
+
+    private SignedIn judge(Read read, WebSession session, InetAddress client) {
+        ClusterImage image = read.image();
+        Optional<User> user = session.user(image);
+        Grant grant = user.map(known -> Roles.of(image, known, now())).orElse(Grant.ALL);
+        String remark = user.isEmpty() || grant.equals(Grant.NONE) ? "" : obstacle(image, user.get(), client);
+        if (!remark.isEmpty()) {
+            grant = Grant.NONE;
+        }
+        boolean lookOnly = !read.quorum() || sessions.inMemory(session);
+        if (lookOnly) {
+            grant = lookOnly(grant);
+            remark = read.quorum()
+                    ? "You signed in while the cluster had no quorum. Sign in again to change something."
+                    : "The cluster has no quorum. You can look, but not change anything.";
+        }
+        return new SignedIn(caller(session.name(), grant, client), user, session, lookOnly, remark);
+    }
+
+    private String obstacle(ClusterImage image, User user, InetAddress client) {
+        AccessRules rules = AccessRules.of(image, now());
+        if (!rules.allow(client)) {
+            return "Your role does not count from " + client.getHostAddress()
+                    + ", which is outside the allowed networks.";
+        }
+        return rules.secondFactorRequired() && !SecondFactors.has(image, user)
+                ? "Set up a second factor to use your role."
+                : "";
+    }
+
+    /// Whose a bearer token is; empty if it is none, or over.
+    ///
+    /// @throws Problem if it may not be used from there, or now
+    public Optional<Caller> bearer(String secret, InetAddress client) {
+        Read read = reader.read();
+        Optional<Tokens.Token> token = Tokens.valid(read.image(), secret, now());
+        if (token.isEmpty()) {
+            AccessLog.webLogin(AccessLog.Result.FAILED, client, "bearer", "");
+        } else if (!AccessRules.of(read.image(), now()).allow(client)) {
+            throw new Problem(403, client.getHostAddress() + " is outside the allowed networks");
+        }
+        return token.map(valid ->
+                caller(Tokens.CALLER + valid.name(), read.quorum() ? valid.scope() : lookOnly(valid.scope()), client));
+    }
+
+    private static Grant lookOnly(Grant grant) {
+        return switch (grant.role()) {
+            case CLUSTER -> new Grant(Role.READ_ONLY, List.of());
+            case READ_ONLY, METRICS -> grant;
+            case DOMAIN, HELP_DESK, SELF, USER -> throw noQuorum();
+        };
+    }
+
+    private static Caller caller(String name, Grant grant, InetAddress client) {
+        return new Caller(name, grant.role(), grant.domains(), client.getHostAddress());
+    }
+
+    static Problem noQuorum() {
+        return new Problem(503, "the cluster has no quorum; try again later");
+    }
+
+    /// Takes what is over out of the image. Nothing depends on when that is done.
+    public void sweep(boolean coordinator) throws IOException {
+        sessions.sweep(coordinator);
+        ClusterImage image = cluster.image();
+        for (Unconfirmed change : Unconfirmed.TABLE.all(image).toList()) {
+            if (coordinator && change.until() <= now()) {
+                String text = "not confirmed, so undone: " + change.text();
+                var command = UpdateRegistry.of(
+                        text, Unconfirmed.TABLE.remove(change.key()).ifUnchanged(image.registry()));
+                Reply _ = audit.submit(
+                        AuditEntry.begin("node:" + cluster.node(), "", "cluster", text),
+                        image,
+                        command,
+                        () -> cluster.submit(command));
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Puts [Access] and the [Audit] around every operation.
+public record AccessGuard(Access access) implements Guard {
+
+    @Override
+    public Optional<Caller> bearer(String token, InetAddress client) {
+        return access.bearer(token, client);
+    }
+
+    @Override
+    public JsonNode run(Caller caller, Operation operation, ObjectNode arguments, Supplier<JsonNode> action) {
+        String via = caller.role() == Role.SELF
+                ? AuditEntry.OWN_PAGE
+                : caller.name().startsWith(Tokens.CALLER) ? "api" : "console";
+        var entry = AuditEntry.begin(caller.name(), caller.client(), via, describe(operation, arguments));
+        Audit audit = access.audit();
+        var call = ScopedValue.where(GuardedCall.CURRENT, new GuardedCall(caller, entry, audit));
+        if (!operation.permission().audited()) {
+            return call.call(action::get);
+        }
+        if (access.reader.lost()) {
+            throw Access.noQuorum();
+        }
+        if (caller.may(operation.permission())) {
+            audit.record(entry); // this node may not live to see the end
+        }
+        try {
+            JsonNode result = call.call(action::get);
+            audit.record(entry.ended(AuditEntry.DONE, ""));
+            return result;
+        } catch (Problem e) {
+            audit.record(entry.ended(e.status() == 403 ? AuditEntry.DENIED : AuditEntry.FAILED, e.getMessage()));
+            throw e;
+        }
+    }
+
+    private static String describe(Operation operation, ObjectNode arguments) {
+        StringBuilder text = new StringBuilder(operation.name());
+        for (Operation.Parameter parameter : operation.parameters()) {
+            for (String value : parameter.values(arguments)) {
+                text.append(' ')
+                        .append(parameter.name())
+                        .append('=')
+                        .append(
+                                parameter.confidential()
+                                        ? AuditEntry.HIDDEN
+                                        : AuditEntry.argument(parameter.name(), value));
+            }
+        }
+        return text.toString();
+    }
+}

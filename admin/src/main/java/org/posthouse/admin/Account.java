@@ -1,0 +1,174 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.posthouse.cluster.AccessCommand;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Reply;
+import org.posthouse.directory.Addresses;
+import org.posthouse.directory.AppPassword;
+import org.posthouse.directory.RandomSecrets;
+
+/// What people do with their own account. Whatever would outlast a stolen session asks for the password again. Methods
+/// that end the user's sessions return the secret of a new one.
+public final class Account {
+    private static final int PASSWORD_CHARS_MIN = 10;
+    private static final int RECOVERY_CODES = 8;
+
+    private final Access access;
+    private final Operations operations;
+    private final User user;
+    private final InetAddress client;
+
+    /// A second factor that was set up.
+    public record Enrolled(String session, List<String> recoveryCodes) {}
+
+    /// @param user who is signed in
+    public Account(Access access, Operations operations, User user, InetAddress client) {
+        this.access = access;
+        this.operations = operations;
+        this.user = user;
+        this.client = client;
+    }
+
+    public User user() {
+        return user;
+    }
+
+    /// Also revokes the app passwords.
+    public String changePassword(String current, String wanted) throws IOException {
+        if (wanted.codePointCount(0, wanted.length()) < PASSWORD_CHARS_MIN
+                || wanted.length() > SignIn.TYPED_CHARS_MAX
+                || user.address().contains(wanted.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("a password has " + PASSWORD_CHARS_MIN + " to " + SignIn.TYPED_CHARS_MAX
+                    + " characters, and is not part of your address");
+        }
+        check(current);
+        run("user password", own("address").put("password", wanted));
+        access.cluster.currentImage();
+        return newSession(check(wanted));
+    }
+
+    /// Ends all that began with the password alone, in mail programs too.
+    public Enrolled addSecondFactor(String password, Totp key, String code) throws IOException {
+        User checked = check(password);
+        List<String> recovery =
+                Stream.generate(RandomSecrets::typable).limit(RECOVERY_CODES).toList();
+        submit(
+                "set up a second factor",
+                access.factors.add(image(), user, key, code, recovery, access.now()),
+                new AccessCommand.SignOut(user.address()));
+        return new Enrolled(newSession(checked), recovery);
+    }
+
+    public void removeSecondFactor(String password, String code) throws IOException {
+        check(password);
+        access.signIn().checkCode(image(), user, code, client);
+        submit("turn off the second factor", SecondFactors.remove(image(), user));
+    }
+
+    /// @return the app password, which is not kept
+    public String addAppPassword(String password, String name) throws IOException {
+        check(password);
+        String drawn = RandomSecrets.typable();
+        submit("create an app password", AppPassword.add(image(), user, name, drawn, access.now()));
+        return drawn;
+    }
+
+    /// Also closes the connections that were made with it.
+    public String revokeAppPassword(String name) throws IOException {
+        submit(
+                "revoke an app password",
+                AppPassword.revoke(image().registry(), user, name),
+                new AccessCommand.SignOut(user.address()));
+        return newSession(user);
+    }
+
+    public void endSession(String id) throws IOException {
+        submit("end a session", WebSession.end(WebSession.of(image(), user, access.now()), id));
+    }
+
+    /// @param targets as typed
+    public void forward(String password, String targets, boolean keepCopy) {
+        check(password);
+        run("forward set", own("user").put("address", targets).put("keep-copy", keepCopy));
+    }
+
+    public void stopForwarding() {
+        run("forward remove", own("user"));
+    }
+
+    /// What is in quarantine for the user, as in a digest: without what was recalled.
+    public List<JsonNode> held() {
+        return run("quarantine list", own("recipient"))
+                .valueStream()
+                .filter(message -> !message.path("kind").asText().equals("recalled"))
+                .toList();
+    }
+
+    /// Whether users may release a message of [#held] themselves.
+    public static boolean releasable(JsonNode message) {
+        return List.of("spam", "suspect").contains(message.path("kind").asText());
+    }
+
+    public void release(String id) {
+        JsonNode message = held().stream()
+                .filter(each -> each.path("id").asText().equals(id) && releasable(each))
+                .findFirst()
+                .orElseThrow(() -> new Problem(404, "no such spam is held for you"));
+        run(
+                "quarantine release",
+                own("recipient").put("id", id).put("kind", message.path("kind").asText()));
+    }
+
+    private ObjectNode own(String parameter) {
+        return Table.JSON.createObjectNode().put(parameter, user.address());
+    }
+
+    private JsonNode run(String operation, ObjectNode arguments) {
+        var caller = new Caller(
+                user.address(), Role.SELF, List.of(Addresses.domain(user.address())), client.getHostAddress());
+        return operations.run(caller, operation, arguments);
+    }
+
+    private User check(String password) {
+        return access.signIn().checkPassword(user.address(), password, client);
+    }
+
+    private void submit(String what, Command... commands) throws IOException {
+        var action = AuditEntry.begin(user.address(), client.getHostAddress(), AuditEntry.OWN_PAGE, what);
+        for (Command command : commands) {
+            Reply reply = access.audit().submit(action, image(), command, () -> access.cluster.submit(command));
+            if (!reply.accepted()) {
+                throw new Problem(409, reply.message());
+            }
+        }
+    }
+
+    /// Unless an administrator has set another password meanwhile.
+    private String newSession(User checked) throws IOException {
+        ClusterImage image = image();
+        User now = Table.owner(image, user.storedAs())
+                .filter(known -> known.ldap().isPresent()
+                        || checked.hasImportedHash()
+                        || known.passwordHash().equals(checked.passwordHash()))
+                .orElseThrow(() -> new Problem(401, "sign in again"));
+        return access.sessions.open(
+                new QuorumReader.Read(image, true),
+                WebSessions.Person.of(image, now),
+                WebSession.Stage.SIGNED_IN,
+                client.getHostAddress(),
+                List.of());
+    }
+
+    private ClusterImage image() {
+        return access.cluster.image();
+    }
+}

@@ -1,0 +1,198 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.posthouse.cluster.Change;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Coordinator;
+import org.posthouse.cluster.Reply;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkServices;
+import org.posthouse.wire.LogText;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The audit log. An entry is on two disks before its action is answered, and soon on all. Sign-ins, people's own
+/// changes and denials have a shelf of their own, so that no flood of them pushes out what administrators did.
+public final class Audit {
+    /// Of each of the two shelves, on each node.
+    public static final long SHELF_BYTES_MAX = 64 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
+    private static final int SEGMENTS_PER_SHELF = 128;
+    private static final int COPIES = 2;
+    private static final int WAITING_MAX = 1000;
+
+    private final AuditFiles files;
+    private final AuditCopies copies;
+    private final Supplier<List<Link>> nodes;
+    private final InstantSource clock;
+    private final long segmentBytes;
+    private final Map<String, Place> ends = new HashMap<>(); // by shelf
+    private final AtomicLong lastMillis = new AtomicLong();
+
+    /// A disk that hangs must not hold up the command that moves mail away from it.
+    private final Executor disk = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new ArrayBlockingQueue<>(WAITING_MAX),
+            Thread.ofPlatform().daemon().name("audit-disk").factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    private record Place(String segment, long offset) {}
+
+    /// Hands a command to the cluster.
+    public interface Submission {
+        Reply submit() throws IOException;
+    }
+
+    private interface Copy {
+        boolean make() throws IOException;
+    }
+
+    /// @param nodes links to the others
+    public Audit(Path folder, long shelfBytesMax, Supplier<List<Link>> nodes, InstantSource clock) {
+        this.files = new AuditFiles(folder, shelfBytesMax);
+        this.copies = new AuditCopies(files);
+        this.segmentBytes = shelfBytesMax / SEGMENTS_PER_SHELF;
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    /// Offers what other nodes need.
+    public void register(LinkServices services) {
+        services.registerVital(AuditCopies.KIND, LinkServices::nodes, copies);
+    }
+
+    /// Submits a command and records what it changes. That is found by deciding it here as the coordinator does, since
+    /// the next image may hold other people's changes too.
+    ///
+    /// @param before the newest image
+    public Reply submit(AuditEntry action, ClusterImage before, Command command, Submission submission)
+            throws IOException {
+        Reply reply;
+        try {
+            reply = submission.submit();
+        } catch (IOException e) {
+            record(action.with("", changes(before, command))); // it may have been carried out
+            throw e;
+        }
+        record(
+                reply.accepted()
+                        ? action.with("", changes(before, command)).ended(AuditEntry.DONE, "")
+                        : action.ended(AuditEntry.FAILED, reply.message()));
+        return reply;
+    }
+
+    private List<AuditEntry.Difference> changes(ClusterImage before, Command command) {
+        long now = clock.millis();
+        var change = new Change(
+                before.version(), now, Coordinator.decide(before, command, now).events());
+        return ImageDiff.between(before, before.apply(change).image());
+    }
+
+    /// Writes a part of an action. If no disk takes it, it goes to the node's log and the action goes on.
+    public void record(AuditEntry part) {
+        long wall = clock.millis();
+        // Parts within one millisecond keep their order.
+        long now = lastMillis.updateAndGet(last -> last >= wall && last < wall + 1000 ? last + 1 : wall);
+        String json = Table.JSON
+                .valueToTree(part.with(AuditEntry.time(now), part.changes()))
+                .toString();
+        byte[] line = (json + "\n").getBytes(StandardCharsets.UTF_8);
+        boolean minor = part.via().equals(AuditEntry.OWN_PAGE) || part.outcome().equals(AuditEntry.DENIED);
+        String shelf = minor ? "people" : "changes";
+        List<Link> others = nodes.get();
+        BlockingQueue<Boolean> results = new ArrayBlockingQueue<>(others.size() + 1);
+        Place place;
+        synchronized (ends) {
+            place = reserve(shelf, line.length, now);
+            disk.execute(() -> results.add(store(shelf, place, line)));
+        }
+        others.forEach(node -> Thread.startVirtualThread(
+                () -> results.add(made(() -> copies.push(node, place.segment(), place.offset(), line)))));
+        if (await(results, others.size() + 1) == 0) {
+            LOG.error("No disk took this entry of the audit log: {}", LogText.escaped(json));
+        }
+    }
+
+    private Place reserve(String shelf, int bytes, long now) {
+        Place end = ends.get(shelf);
+        if (end == null
+                || end.offset() >= segmentBytes
+                || !end.segment().startsWith(AuditFiles.day(AuditEntry.time(now)))) {
+            end = new Place(AuditFiles.newName(shelf, now), 0);
+        }
+        ends.put(shelf, new Place(end.segment(), end.offset() + bytes));
+        return end;
+    }
+
+    private boolean store(String shelf, Place place, byte[] line) {
+        boolean stored = made(() -> {
+            files.write(place.segment(), place.offset(), line);
+            return files.length(place.segment()) > place.offset();
+        });
+        if (!stored) {
+            synchronized (ends) {
+                ends.remove(shelf); // nothing can follow a gap
+            }
+        }
+        return stored;
+    }
+
+    private static boolean made(Copy copy) {
+        try {
+            return copy.make();
+        } catch (IOException e) {
+            LOG.debug("A copy of an audit entry is not made now: {}", e.toString());
+            return false;
+        }
+    }
+
+    /// @return how many copies there are
+    private static int await(BlockingQueue<Boolean> results, int asked) {
+        long end = System.nanoTime() + Peers.DEADLINE.toNanos();
+        int made = 0;
+        try {
+            for (int i = 0; i < asked && made < COPIES; i++) {
+                made += Objects.equals(results.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS), true) ? 1 : 0;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return made;
+    }
+
+    /// Searches what this node and those that it reaches have.
+    public AuditQuery.Found find(AuditQuery query) throws IOException {
+        fetch();
+        return query.run(files);
+    }
+
+    /// Fetches what this node lacks, and deletes what is beyond the limits.
+    public void maintain() throws IOException {
+        files.rescan();
+        fetch();
+        files.prune(clock.millis());
+    }
+
+    private void fetch() {
+        Peers.each(nodes.get(), node -> copies.fetch(node, clock.millis()));
+    }
+}

@@ -1,0 +1,142 @@
+package org.posthouse.admin;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.directory.RandomSecrets;
+import org.posthouse.wire.LogText;
+
+/// A node's copy of the audit log: segments of JSON lines, named `DAY.MILLIS.WRITER.SHELF.jsonl`. A segment has one
+/// writer and only grows, so of two copies the longer one is right.
+final class AuditFiles {
+    static final Duration KEPT = Duration.ofDays(400);
+
+    private static final Pattern NAME =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d\\.\\d{13}\\.[0-9a-f]{8}\\.[a-z]{1,20}\\.jsonl");
+    private static final int SEGMENTS_MAX = 10_000; // of a shelf
+
+    private final Path folder;
+    private final long shelfBytesMax;
+    private final NavigableMap<String, Long> lengths = new ConcurrentSkipListMap<>();
+
+    AuditFiles(Path folder, long shelfBytesMax) {
+        this.folder = folder;
+        this.shelfBytesMax = shelfBytesMax;
+        rescan();
+    }
+
+    /// Goes by the disk again, so that a copy that was deleted or cut is fetched anew.
+    synchronized void rescan() {
+        Map<String, Long> found = Stream.ofNullable(folder.toFile().listFiles())
+                .flatMap(Stream::of)
+                .filter(file -> NAME.matcher(file.getName()).matches())
+                .collect(Collectors.toMap(File::getName, File::length));
+        lengths.putAll(found);
+        lengths.keySet().retainAll(found.keySet());
+    }
+
+    static String newName(String shelf, long now) {
+        return String.format(
+                Locale.ROOT,
+                "%s.%013d.%s.%s.jsonl",
+                day(AuditEntry.time(now)),
+                now,
+                RandomSecrets.of("0123456789abcdef", 8),
+                shelf);
+    }
+
+    /// Of a segment's name or an entry's time.
+    static String day(String text) {
+        return text.substring(0, "2026-01-01".length());
+    }
+
+    /// By name, oldest first.
+    NavigableMap<String, Long> lengths() {
+        return new TreeMap<>(lengths);
+    }
+
+    long length(String name) {
+        return lengths.getOrDefault(name, 0L);
+    }
+
+    /// Stores bytes of a segment durably, unless they are here already or would leave a gap.
+    synchronized void write(String name, long offset, byte[] bytes) throws IOException {
+        Path file = file(name);
+        long length = file.toFile().length();
+        if (offset <= length && offset + bytes.length > length) {
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectory(
+                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
+            Files.write(
+                    file,
+                    Arrays.copyOfRange(bytes, (int) (length - offset), bytes.length),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND,
+                    StandardOpenOption.SYNC);
+        }
+        lengths.put(name, file.toFile().length());
+    }
+
+    byte[] read(String name, long offset) throws IOException {
+        try (InputStream in = Files.newInputStream(file(name))) {
+            in.skipNBytes(offset);
+            return in.readAllBytes();
+        } catch (NoSuchFileException _) {
+            return new byte[0]; // it was the oldest
+        }
+    }
+
+    /// The newest of these and of its own that fit the limits. Age counts from the newest segment at the latest, so a
+    /// clock that jumps ahead deletes nothing by itself.
+    Set<String> worthKeeping(Map<String, Long> others, long now) {
+        NavigableMap<String, Long> all = lengths();
+        others.forEach((name, length) -> all.merge(name, length, Math::max));
+        long newest = all.isEmpty() ? now : Long.parseLong(all.lastKey().split("\\.", -1)[1]);
+        String oldest = day(AuditEntry.time(Math.min(now, newest) - KEPT.toMillis()));
+        Map<String, Long> used = new HashMap<>();
+        Set<String> kept = new HashSet<>();
+        all.tailMap(oldest, true).descendingMap().forEach((name, length) -> {
+            if (used.merge(name.split("\\.", -1)[3], Math.max(length, shelfBytesMax / SEGMENTS_MAX), Long::sum)
+                    <= shelfBytesMax) {
+                kept.add(name);
+            }
+        });
+        return kept;
+    }
+
+    synchronized void prune(long now) throws IOException {
+        Set<String> kept = worthKeeping(Map.of(), now);
+        for (String name : lengths().keySet()) {
+            if (!kept.contains(name)) {
+                Files.deleteIfExists(file(name));
+                lengths.remove(name);
+            }
+        }
+    }
+
+    private Path file(String name) throws IOException {
+        if (!NAME.matcher(name).matches()) {
+            throw new IOException(LogText.quoted(name) + " is no segment of the audit log");
+        }
+        return folder.resolve(name);
+    }
+}

@@ -1,0 +1,39 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.posthouse.wire.Link;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Does something with all other nodes at once.
+final class Peers {
+    /// Of one call.
+    static final Duration DEADLINE = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
+
+    interface Exchange {
+        void with(Link node) throws IOException;
+    }
+
+    private Peers() {}
+
+    /// Returns when each has answered or failed.
+    static void each(List<Link> nodes, Exchange exchange) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Link node : nodes) {
+                threads.execute(() -> {
+                    try {
+                        exchange.with(node);
+                    } catch (IOException e) {
+                        LOG.debug("{} is left out: {}", node.peer(), e.toString());
+                    }
+                });
+            }
+        }
+    }
+}

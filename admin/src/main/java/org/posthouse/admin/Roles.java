@@ -1,0 +1,55 @@
+package org.posthouse.admin;
+
+import java.util.Comparator;
+import java.util.List;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.cluster.UserRecords;
+
+/// Who has which role. A user has one at most.
+public final class Roles {
+    private static final Table<Grant> TABLE = new Table<>(UserRecords.PREFIX + "roles", Grant.class);
+
+    private Roles() {}
+
+    /// A user with a role.
+    public record Holder(String user, Role role, List<String> domains, boolean secondFactor) {}
+
+    /// By address.
+    public static List<Holder> list(ClusterImage image, long now) {
+        return image.registry().table(TABLE.name()).keySet().stream()
+                .flatMap(key -> Table.owner(image, key).stream())
+                .map(user -> {
+                    Grant grant = of(image, user, now);
+                    return new Holder(user.address(), grant.role(), grant.domains(), SecondFactors.has(image, user));
+                })
+                .sorted(Comparator.comparing(Holder::user))
+                .toList();
+    }
+
+    static Grant of(ClusterImage image, User user, long now) {
+        return Unconfirmed.inForce(image, TABLE, user.storedAs(), now).orElse(Grant.NONE);
+    }
+
+    /// What the user has, or gets back unless a change is confirmed.
+    static Grant confirmed(ClusterImage image, User user) {
+        return TABLE.get(image, user.storedAs()).orElse(Grant.NONE);
+    }
+
+    /// Replaces the user's role.
+    public static Write grant(User user, Grant grant) {
+        if (grant.role() == Role.METRICS) {
+            throw new IllegalArgumentException("metrics is a scope for tokens, not a role for users");
+        }
+        return TABLE.put(user.storedAs(), grant);
+    }
+
+    /// Takes it away.
+    public static Write revoke(ClusterImage image, User user) {
+        if (confirmed(image, user).equals(Grant.NONE)) {
+            throw new IllegalArgumentException(user.address() + " has no role");
+        }
+        return TABLE.remove(user.storedAs());
+    }
+}

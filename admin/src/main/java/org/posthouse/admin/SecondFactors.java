@@ -1,0 +1,106 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.cluster.UserRecords;
+import org.posthouse.directory.RandomSecrets;
+
+/// Users' [Totp] keys and recovery codes. Using a code is a compare-and-set, so it works once in the whole cluster.
+public final class SecondFactors {
+    private static final Table<Factor> TABLE = new Table<>(UserRecords.SECOND_FACTORS, Factor.class);
+
+    private final Sealing sealing;
+
+    /// Encrypts keys so that only nodes can read them.
+    public interface Sealing {
+        String seal(String secret) throws IOException;
+
+        String open(String sealed) throws IOException;
+    }
+
+    /// @param lastStep of the newest code that was used
+    /// @param recoverySecrets hashes of the unused recovery codes, with spaces between
+    record Factor(long lastStep, String recoverySecrets) {
+        List<String> recovery() {
+            return recoverySecrets.isEmpty() ? List.of() : List.of(recoverySecrets.split(" "));
+        }
+    }
+
+    /// A right code.
+    ///
+    /// @param write uses it up
+    /// @param step 0 for a recovery code
+    record Use(Write write, long step) {}
+
+    SecondFactors(Sealing sealing) {
+        this.sealing = sealing;
+    }
+
+    /// Whether the user has one.
+    public static boolean has(ClusterImage image, User user) {
+        return image.registry().get(TABLE.name(), user.storedAs()).isPresent();
+    }
+
+    /// How many recovery codes are unused.
+    public static int recoveryCodes(ClusterImage image, User user) {
+        return TABLE.get(image, user.storedAs())
+                .map(factor -> factor.recovery().size())
+                .orElse(0);
+    }
+
+    /// The command that takes it away.
+    public static UpdateRegistry remove(ClusterImage image, User user) {
+        if (!has(image, user)) {
+            throw new IllegalArgumentException(user.address() + " has no second factor");
+        }
+        return UpdateRegistry.of("", TABLE.remove(user.storedAs()));
+    }
+
+    /// @param code proves that the user's app has the key
+    UpdateRegistry add(ClusterImage image, User user, Totp key, String code, List<String> recovery, long now)
+            throws IOException {
+        if (has(image, user)) {
+            throw new IllegalArgumentException("you have a second factor already; turn it off first");
+        }
+        long step = key.step(code, now)
+                .orElseThrow(() -> new IllegalArgumentException("that code is wrong; check the clock of your phone"));
+        String hashes = recovery.stream().map(SecondFactors::hash).collect(Collectors.joining(" "));
+        return UpdateRegistry.of("", write(image, user, new Factor(step, hashes), sealing.seal(key.secret())));
+    }
+
+    /// Empty if the code is wrong or was used.
+    Optional<Use> check(ClusterImage image, User user, String code, long now) throws IOException {
+        Optional<Registry.Entry> entry = image.registry().get(TABLE.name(), user.storedAs());
+        if (entry.isEmpty()) {
+            return Optional.empty();
+        }
+        Factor factor = TABLE.read(entry.get().value());
+        String sealed = entry.get().secret();
+        List<String> left = new ArrayList<>(factor.recovery());
+        if (left.remove(hash(code))) {
+            return Optional.of(
+                    new Use(write(image, user, new Factor(factor.lastStep(), String.join(" ", left)), sealed), 0));
+        }
+        long step = new Totp(sealing.open(sealed)).step(code, now).orElse(0);
+        return step > factor.lastStep()
+                ? Optional.of(new Use(write(image, user, new Factor(step, factor.recoverySecrets()), sealed), step))
+                : Optional.empty();
+    }
+
+    private static Write write(ClusterImage image, User user, Factor factor, String sealed) {
+        return TABLE.put(user.storedAs(), factor).withSecret(sealed).ifUnchanged(image.registry());
+    }
+
+    /// 96 bits, no fewer than the code has, keep the image small.
+    private static String hash(String recoveryCode) {
+        return RandomSecrets.hash(recoveryCode).substring(0, 24);
+    }
+}

@@ -1,0 +1,178 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.admin.QuorumReader.Read;
+import org.posthouse.admin.WebSession.Stage;
+import org.posthouse.admin.WebSessions.Person;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.UserRecords;
+import org.posthouse.directory.Addresses;
+import org.posthouse.directory.Directory;
+import org.posthouse.directory.LoginGuard;
+import org.posthouse.wire.AccessLog;
+import org.posthouse.wire.AccessLog.Result;
+import org.posthouse.wire.LoginThrottle;
+import org.posthouse.wire.Sasl.Credentials;
+import org.posthouse.wire.Secret;
+
+/// The ways to a session: a password, then perhaps a code; or an operator's link. A refusal is a [Problem].
+public final class SignIn {
+    static final int TYPED_CHARS_MAX = 1024;
+    private static final Duration CODE_REMEMBERED = Duration.ofMinutes(2);
+
+    private final Access access;
+
+    private final LoginGuard guard;
+
+    /// @param secret for the cookie
+    public record Begun(String secret, boolean needsCode) {}
+
+    SignIn(Access access, LoginGuard guard) {
+        this.access = access;
+
+        this.guard = guard;
+    }
+
+    /// The first step.
+    public Begun withPassword(String name, String password, InetAddress client) throws IOException {
+        DirectoryImage directory = access.reader.read().image().directory();
+        User user = checkPassword(
+                Addresses.canonical(name)
+                        .map(address -> Addresses.spelledAsIn(directory, address))
+                        .orElse(name),
+                password,
+                client);
+        Read read = access.reader.read(); // no older than the user: a second factor may have been added meanwhile
+        boolean needsCode = SecondFactors.has(read.image(), user);
+        String secret = access.sessions.open(
+                read,
+                Person.of(read.image(), user),
+                needsCode ? Stage.CODE : Stage.SIGNED_IN,
+                client.getHostAddress(),
+                List.of());
+        if (!needsCode) {
+            signedIn(user.address(), client, "password");
+        }
+        return new Begun(secret, needsCode);
+    }
+
+    /// The second step, with a code of the app or a recovery code.
+    ///
+    /// @param begun [Begun#secret]
+    /// @return the session's secret; empty if the first step is too long ago
+    public Optional<String> withCode(String begun, String code, InetAddress client) throws IOException {
+        Read read = access.reader.read();
+        Optional<WebSession> step = access.sessions.find(read.image(), begun, Stage.CODE);
+        if (step.isEmpty()) {
+            return Optional.empty();
+        }
+        User user = step.get().user(read.image()).orElseThrow();
+        SecondFactors.Use use = checkCode(read.image(), user, code, client);
+        if (!read.quorum() || access.sessions.inMemory(step.get())) {
+            if (use.step() == 0) {
+                throw new Problem(503, "a recovery code cannot be used while the cluster has no quorum");
+            }
+            access.memory.spend(key(user, use), access.now() + CODE_REMEMBERED.toMillis());
+        }
+        String secret = access.sessions.complete(
+                read, step.get(), Person.of(read.image(), user), client.getHostAddress(), List.of(use.write()));
+        signedIn(user.address(), client, use.step() == 0 ? "recovery-code" : "totp");
+        return Optional.of(secret);
+    }
+
+    /// The secret of a link that signs an operator in once, whatever the rules say.
+    public String link(String operator) throws IOException {
+        Read read = access.reader.read();
+        return access.sessions.open(read, Person.operator(operator), Stage.LINK, "", List.of());
+    }
+
+    /// Uses a link up, and returns the session's secret.
+    public String withLink(String link, InetAddress client) throws IOException {
+        Read read = access.reader.read();
+        Optional<WebSession> step = access.sessions.find(read.image(), link, Stage.LINK);
+        if (step.isEmpty()) {
+            AccessLog.webLogin(Result.FAILED, client, "link", "");
+            throw new Problem(403, "this link has been used or is too old; 'posthouse console' prints a new one");
+        }
+        String operator = step.get().name();
+        String secret = access.sessions.complete(
+                read, step.get(), Person.operator(operator), client.getHostAddress(), List.of());
+        signedIn(operator, client, "link");
+        return secret;
+    }
+
+    /// Ends a session, if there is one.
+    public void signOut(String secret) throws IOException {
+        Read read = access.reader.read();
+        Optional<WebSession> session = access.sessions.find(read.image(), secret, Stage.SIGNED_IN);
+        if (session.isPresent()) {
+            access.sessions.end(read, session.get());
+        }
+    }
+
+    User checkPassword(String name, String password, InetAddress client) {
+        if (name.length() > TYPED_CHARS_MAX || password.length() > TYPED_CHARS_MAX) {
+            throw new Problem(400, "the address or password is too long");
+        }
+        LoginThrottle throttle = access.memory.passwords;
+        admit(throttle, name, client, "password");
+        Problem refusal = new Problem(403, "the address or password is wrong");
+        Result result = Result.FAILED;
+        try {
+            var credentials = new Credentials(name, new Secret.Password(password), Optional.of(client));
+            if (guard.logIn(credentials) instanceof Directory.LogIn.Accepted accepted) {
+                if (throttle.succeeded(client, name)) {
+                    access.memory.tell(SignInMemory.News.RIGHT_PASSWORD, client, name);
+                }
+                return accepted.user();
+            }
+        } catch (IOException _) {
+            // It counts as a guess, since the right password might have been recognised.
+            refusal = new Problem(503, "the address or password is wrong, or cannot be checked now");
+            result = Result.UNAVAILABLE;
+        }
+        AccessLog.webLogin(result, client, "password", name);
+        LockSupport.parkNanos(throttle.failed(client, name).toNanos());
+        throw refusal;
+    }
+
+    /// One at a time, or many guesses would be looked at before the first is counted.
+    synchronized SecondFactors.Use checkCode(ClusterImage image, User user, String code, InetAddress client)
+            throws IOException {
+        admit(access.memory.codes, user.address(), client, "totp");
+        Optional<SecondFactors.Use> use = access.factors
+                .check(image, user, code, access.now())
+                .filter(right -> !access.memory.spent(key(user, right)));
+        if (use.isEmpty()) {
+            Duration _ = access.memory.codes.failed(client, user.address());
+            AccessLog.webLogin(Result.FAILED, client, "totp", user.address());
+            throw new Problem(403, "that code is wrong or has been used; wait for the next one");
+        }
+        return use.get();
+    }
+
+    private static String key(User user, SecondFactors.Use use) {
+        return UserRecords.key(user.storedAs(), "step " + use.step());
+    }
+
+    private static void admit(LoginThrottle throttle, String name, InetAddress client, String mechanism) {
+        if (!throttle.admits(client, name)) {
+            AccessLog.webLogin(Result.THROTTLED, client, mechanism, name);
+            throw new Problem(429, "too many failed attempts; try again in a few minutes");
+        }
+    }
+
+    private void signedIn(String name, InetAddress client, String mechanism) {
+        AccessLog.webLogin(Result.OK, client, mechanism, name);
+        access.audit()
+                .record(AuditEntry.begin(name, client.getHostAddress(), AuditEntry.OWN_PAGE, "sign in by " + mechanism)
+                        .ended(AuditEntry.DONE, ""));
+    }
+}

@@ -1,0 +1,12 @@
+package org.posthouse.admin;
+
+import java.util.Optional;
+import org.posthouse.cluster.DirectoryImage.User;
+
+/// Whose browser sends a request.
+///
+/// @param caller with the role that counts for this request
+/// @param user empty for an operator who came by a link
+/// @param lookOnly whether nothing may be changed, for lack of a quorum now or at the sign-in
+/// @param remark why the role is less than the one granted; else `""`
+public record SignedIn(Caller caller, Optional<User> user, WebSession session, boolean lookOnly, String remark) {}

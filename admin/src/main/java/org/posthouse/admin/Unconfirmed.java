@@ -1,0 +1,68 @@
+package org.posthouse.admin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.cluster.UserRecords;
+
+/// A change that could lock its author out. It lies over the entry that it would replace and counts only until its
+/// time is up, so undoing it needs no timer, no particular node and no quorum.
+///
+/// @param value `""` removes the entry
+/// @param text what it does, for people
+/// @param until in milliseconds since 1970
+public record Unconfirmed(String table, String key, String value, String text, long until) {
+    private static final Duration LASTS = Duration.ofMinutes(10);
+    static final Table<Unconfirmed> TABLE = new Table<>(UserRecords.PREFIX + "unconfirmed", Unconfirmed.class);
+
+    /// The command for a change of a role or of the rules.
+    ///
+    /// @param risky whether it has to be confirmed
+    public static UpdateRegistry change(Write write, String text, boolean risky, long now) {
+        if (!risky) {
+            return UpdateRegistry.of(text, write, TABLE.remove(write.key()));
+        }
+        return UpdateRegistry.of(
+                text + "; this is undone in " + LASTS.toMinutes()
+                        + " minutes unless a cluster administrator confirms it",
+                TABLE.put(
+                        write.key(),
+                        new Unconfirmed(write.table(), write.key(), write.value(), text, now + LASTS.toMillis())));
+    }
+
+    /// Those that are in force.
+    public static List<Unconfirmed> list(ClusterImage image, long now) {
+        return TABLE.all(image).filter(change -> now < change.until).toList();
+    }
+
+    /// The command that makes them last. Whoever can give it is not locked out.
+    public static UpdateRegistry confirm(ClusterImage image, long now) {
+        List<Unconfirmed> all = list(image, now);
+        if (all.isEmpty()) {
+            throw new IllegalArgumentException("no change waits for confirmation; one older than " + LASTS.toMinutes()
+                    + " minutes has been undone");
+        }
+        return new UpdateRegistry(
+                all.stream()
+                        .flatMap(each -> Stream.of(
+                                Write.put(each.table, each.key, each.value),
+                                TABLE.remove(each.key).ifUnchanged(image.registry())))
+                        .toList(),
+                all.stream().map(Unconfirmed::text).collect(Collectors.joining("; ", "confirmed: ", "")));
+    }
+
+    static <T> Optional<T> inForce(ClusterImage image, Table<T> table, String key, long now) {
+        Optional<Unconfirmed> change =
+                TABLE.get(image, key).filter(one -> now < one.until && one.table.equals(table.name()));
+        return change.isEmpty()
+                ? table.get(image, key)
+                : change.map(Unconfirmed::value)
+                        .filter(value -> !value.isEmpty())
+                        .map(table::read);
+    }
+}

@@ -1,0 +1,101 @@
+package org.posthouse.admin;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UserRecords;
+import org.posthouse.directory.RandomSecrets;
+
+/// A browser's session, or a step towards one. It is written when it begins and when it ends, and never in between.
+///
+/// @param key its owner and a hash of the browser's secret
+/// @param name as [Caller#name]
+/// @param generation of the user when the password was checked
+/// @param started and `expires`: milliseconds since 1970
+public record WebSession(
+        String key, Stage stage, String name, long generation, String client, long started, long expires) {
+    static final Table<WebSession> TABLE = new Table<>(UserRecords.PREFIX + "sessions", WebSession.class);
+
+    private static final int HASH_CHARS = 32;
+    private static final int ID_CHARS = 12;
+
+    /// What the secret is good for.
+    public enum Stage {
+        /// An operator's link, to be used once.
+        LINK,
+        /// The password was right; the second factor is still to come.
+        CODE,
+        SIGNED_IN
+    }
+
+    /// Names it in lists.
+    public String id() {
+        return key.substring(key.length() - ID_CHARS);
+    }
+
+    /// All who are signed in, newest first.
+    public static List<WebSession> list(ClusterImage image, long now) {
+        return signedIn(TABLE.all(image), image, now);
+    }
+
+    /// The same for one user.
+    public static List<WebSession> of(ClusterImage image, User user, long now) {
+        return signedIn(TABLE.ownedBy(image, user.storedAs()), image, now);
+    }
+
+    private static List<WebSession> signedIn(Stream<WebSession> some, ClusterImage image, long now) {
+        return some.filter(session -> session.stage == Stage.SIGNED_IN && session.valid(image, now))
+                .sorted(Comparator.comparingLong(WebSession::started).reversed())
+                .toList();
+    }
+
+    /// The command that ends one of these.
+    public static UpdateRegistry end(List<WebSession> among, String id) {
+        return among.stream()
+                .filter(session -> session.id().equalsIgnoreCase(id))
+                .map(session -> UpdateRegistry.of("", TABLE.remove(session.key)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no session " + id));
+    }
+
+    /// A new secret for a cookie or link.
+    static String draw(String owner) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(owner.getBytes(StandardCharsets.UTF_8)) + "."
+                + RandomSecrets.token();
+    }
+
+    /// The key that a secret leads to; `""` if it is malformed.
+    static String keyOf(String secret) {
+        try {
+            byte[] owner = Base64.getUrlDecoder().decode(secret.split("\\.", 2)[0]);
+            return UserRecords.key(
+                    new String(owner, StandardCharsets.UTF_8),
+                    RandomSecrets.hash(secret).substring(0, HASH_CHARS));
+        } catch (IllegalArgumentException _) {
+            return "";
+        }
+    }
+
+    String owner() {
+        return UserRecords.owner(key);
+    }
+
+    /// Empty for an operator, and once the user is disabled, removed, signed out or has a new password.
+    Optional<User> user(ClusterImage image) {
+        return Optional.ofNullable(image.directory().users().get(name))
+                .filter(user -> user.enabled() && user.storedAs().equals(owner()) && user.generation() <= generation);
+    }
+
+    boolean valid(ClusterImage image, long now) {
+        return now < expires
+                && (owner().equals(Table.NOBODY)
+                        ? Tokens.stillOperator(image, name)
+                        : user(image).isPresent());
+    }
+}

@@ -1,0 +1,141 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.admin.QuorumReader.Read;
+import org.posthouse.admin.WebSession.Stage;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Reply;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+
+/// Opens, finds and ends sessions. They are in the registry; those begun without a quorum are in the nodes' memory, and
+/// are never good for more than looking.
+final class WebSessions {
+    private static final Duration STEP_LASTS = Duration.ofMinutes(10);
+    private static final Duration ADMINISTRATOR_LASTS = Duration.ofHours(12);
+    private static final Duration OTHER_LASTS = Duration.ofHours(1);
+    private static final int PER_OWNER_MAX = 10;
+
+    private final ClusterView cluster;
+    private final SignInMemory memory;
+    private final InstantSource clock;
+
+    /// Whose session it is to be; see [WebSession].
+    record Person(String owner, String name, long generation, Role role) {
+        static Person operator(String peer) {
+            return new Person(Table.NOBODY, peer, 0, Role.CLUSTER);
+        }
+
+        static Person of(ClusterImage image, User user) {
+            return new Person(
+                    user.storedAs(),
+                    user.address(),
+                    user.generation(),
+                    Roles.confirmed(image, user).role());
+        }
+    }
+
+    WebSessions(ClusterView cluster, SignInMemory memory, InstantSource clock) {
+        this.cluster = cluster;
+        this.memory = memory;
+        this.clock = clock;
+    }
+
+    Optional<WebSession> find(ClusterImage image, String secret, Stage stage) {
+        String key = WebSession.keyOf(secret);
+        return WebSession.TABLE
+                .get(image, key)
+                .or(() -> memory.session(key))
+                .filter(session ->
+                        session.stage() == stage && session.valid(image, clock.millis()) && !memory.spent(key));
+    }
+
+    boolean inMemory(WebSession session) {
+        return memory.session(session.key()).isPresent();
+    }
+
+    /// @param along written together with it, or not at all
+    /// @return its secret
+    String open(Read read, Person person, Stage stage, String client, List<Write> along) throws IOException {
+        long now = clock.millis();
+        Duration lasts = stage != Stage.SIGNED_IN
+                ? STEP_LASTS
+                : read.quorum() && person.role() != Role.USER ? ADMINISTRATOR_LASTS : OTHER_LASTS;
+        String secret = WebSession.draw(person.owner());
+        var session = new WebSession(
+                WebSession.keyOf(secret),
+                stage,
+                person.name(),
+                person.generation(),
+                client,
+                now,
+                now + lasts.toMillis());
+        if (!read.quorum()) {
+            if (!person.role().permissions().contains(Permission.VIEW_CLUSTER)) {
+                throw Access.noQuorum();
+            }
+            memory.open(session);
+            return secret;
+        }
+        List<Write> writes = new ArrayList<>(along);
+        WebSession.TABLE
+                .ownedBy(read.image(), person.owner())
+                .filter(other -> other.stage() == stage)
+                .sorted(Comparator.comparingLong(WebSession::started).reversed())
+                .skip(PER_OWNER_MAX - 1)
+                .forEach(oldest -> writes.add(WebSession.TABLE.remove(oldest.key())));
+        writes.add(WebSession.TABLE.put(session.key(), session));
+        write(writes);
+        return secret;
+    }
+
+    /// Exchanges a link, or the wait for a code, for a session.
+    String complete(Read read, WebSession step, Person person, String client, List<Write> along) throws IOException {
+        if (!read.quorum() || inMemory(step)) {
+            memory.spend(step.key(), step.expires());
+            return open(new Read(read.image(), false), person, Stage.SIGNED_IN, client, List.of());
+        }
+        List<Write> writes = new ArrayList<>(along);
+        writes.add(WebSession.TABLE.remove(step.key()).ifUnchanged(read.image().registry()));
+        return open(read, person, Stage.SIGNED_IN, client, writes);
+    }
+
+    void end(Read read, WebSession session) throws IOException {
+        if (read.quorum() && !inMemory(session)) {
+            write(List.of(WebSession.TABLE.remove(session.key())));
+        } else {
+            memory.spend(session.key(), session.expires());
+        }
+    }
+
+    /// Removes those that were ended here without a quorum; on the coordinator also all others that are over.
+    void sweep(boolean coordinator) throws IOException {
+        memory.forget();
+        ClusterImage image = cluster.image();
+        List<Write> over = WebSession.TABLE
+                .all(image)
+                .filter(session ->
+                        memory.spent(session.key()) || (coordinator && !session.valid(image, clock.millis())))
+                .limit(UpdateRegistry.WRITES_MAX / 2)
+                .map(session -> WebSession.TABLE.remove(session.key()))
+                .toList();
+        if (!over.isEmpty()) {
+            write(over);
+        }
+    }
+
+    private void write(List<Write> writes) throws IOException {
+        Reply reply = cluster.submit(new UpdateRegistry(writes, ""));
+        if (!reply.accepted()) {
+            throw new Problem(
+                    409, UpdateRegistry.conflict(reply) ? "that has just been used; try again" : reply.message());
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package org.posthouse.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.posthouse.cluster.Change;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Coordinator;
+import org.posthouse.cluster.Decision;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.Reply;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.directory.Directory;
+import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.directory.StoredPassword;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LoginThrottle;
+import org.posthouse.wire.ScramSalt;
+
+/// Two nodes that share an image with the real decisions, and a clock. They tell each other what links would carry.
+final class AccessCluster implements InstantSource, SecondFactors.Sealing {
+    static final String PASSWORD = "correct horse";
+    static final String ANN = "ann@example.org";
+    static final String BOB = "bob@example.org";
+    static final String EVA = "eva@bücher.example";
+    static final InetAddress HERE = InetAddress.ofLiteral("192.0.2.1");
+    static final InetAddress THERE = InetAddress.ofLiteral("198.51.100.1");
+
+    private static final String HASH = StoredPassword.of(PASSWORD, new byte[16], new ScramSalt("c2FsdHNhbHQ=", 1000))
+            .text();
+    private static final PasswordVerifier VERIFIER = new PasswordVerifier(System::nanoTime, new SecureRandom());
+    private static final LoginThrottle.Limits LIMITS =
+            new LoginThrottle.Limits(3, 100, 100, Duration.ofMinutes(1), Duration.ZERO, Duration.ZERO, 100);
+
+    final Access n1;
+    final Access n2;
+    final Directory mail;
+    volatile ClusterImage image = ClusterImage.EMPTY;
+    volatile boolean quorum = true;
+    Runnable beforeNextSubmit = () -> {};
+    private volatile Instant now = Instant.parse("2026-06-01T12:00:00Z");
+    private final Map<String, Access> nodes = new HashMap<>();
+
+    AccessCluster(Path folder) {
+        var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
+        run(new Command.CreateCluster(new FirstPlan(
+                        "id",
+                        "test",
+                        List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, "")),
+                        List.of(new FirstPlan.PlannedServer("vs1", storage)),
+                        List.of("example.org", "bücher.example"))
+                .image(0)));
+        List.of(ANN, BOB, EVA).forEach(user -> run(new Command.AddUser(user, HASH, Optional.empty(), 0)));
+        var directory = new Directory(
+                () -> image.directory(), () -> newest().directory(), VERIFIER, () -> "id", _ -> Optional.empty());
+        mail = directory.withAppPasswords(() -> image.registry());
+        Audit audit = new Audit(folder, Audit.SHELF_BYTES_MAX, List::of, this);
+        n1 = new Access(new View("n2"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
+        n2 = new Access(new View("n1"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
+        nodes.putAll(Map.of("n1", n1, "n2", n2));
+    }
+
+    Reply decide(Command command) {
+        Decision decision = Coordinator.decide(image, command, millis());
+        image = image.apply(new Change(image.version(), millis(), decision.events()))
+                .image();
+        return decision.reply();
+    }
+
+    void run(Command command) {
+        Reply reply = decide(command);
+        assertThat(reply.accepted()).as(reply.message()).isTrue();
+    }
+
+    User user(String address) {
+        return image.directory().users().get(address);
+    }
+
+    void grant(String address, String role, String... domains) {
+        run(UpdateRegistry.of("", Roles.grant(user(address), Grant.parse(image, role, List.of(domains)))));
+    }
+
+    void pass(Duration time) {
+        now = now.plus(time);
+    }
+
+    private ClusterImage newest() throws IOException {
+        if (!quorum) {
+            throw new IOException("no quorum");
+        }
+        return image;
+    }
+
+    @Override
+    public Instant instant() {
+        return now;
+    }
+
+    @Override
+    public String seal(String secret) {
+        return new StringBuilder(secret).reverse().toString();
+    }
+
+    @Override
+    public String open(String sealed) {
+        return seal(sealed);
+    }
+
+    private final class View implements ClusterView {
+        private final String other;
+
+        View(String other) {
+            this.other = other;
+        }
+
+        @Override
+        public String node() {
+            return "beside-" + other;
+        }
+
+        @Override
+        public ClusterImage image() {
+            return image;
+        }
+
+        @Override
+        public ClusterImage currentImage() throws IOException {
+            return newest();
+        }
+
+        @Override
+        public JsonNode status() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Reply submit(Command command) throws IOException {
+            newest();
+            Runnable first = beforeNextSubmit;
+            beforeNextSubmit = () -> {};
+            first.run();
+            return decide(command);
+        }
+
+        @Override
+        public List<Link> links() {
+            return List.of(new DirectLink(nodes.get(other).memory));
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package org.posthouse.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.posthouse.admin.AccessCluster.ANN;
+import static org.posthouse.admin.AccessCluster.BOB;
+import static org.posthouse.admin.AccessCluster.HERE;
+import static org.posthouse.admin.AccessCluster.PASSWORD;
+import static org.posthouse.admin.AccessCluster.THERE;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.AccessCommand;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.directory.Directory;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.Secret;
+
+class AccessTest {
+    private static final Totp KEY = new Totp("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
+
+    private AccessCluster cluster;
+
+    @BeforeEach
+    void annAdministers(@TempDir Path folder) {
+        cluster = new AccessCluster(folder);
+        cluster.grant(ANN, "cluster");
+    }
+
+    private String signIn(String user) throws IOException {
+        return cluster.n1.signIn().withPassword(user, PASSWORD, HERE).secret();
+    }
+
+    private String signIn(Access node, String code) throws IOException {
+        return node.signIn().withCode(signIn(ANN), code, HERE).orElseThrow();
+    }
+
+    /// Always by the other node.
+    private Optional<Role> role(String session) {
+        return cluster.n2.session(session, HERE).map(found -> found.caller().role());
+    }
+
+    private Account account() {
+        return new Account(cluster.n1, null, cluster.user(ANN), HERE);
+    }
+
+    private Account.Enrolled enrol() throws IOException {
+        Account.Enrolled enrolled = account().addSecondFactor(PASSWORD, KEY, code());
+        cluster.pass(Duration.ofSeconds(30));
+        return enrolled;
+    }
+
+    private String code() {
+        return KEY.code(cluster.millis());
+    }
+
+    private String token(String by) {
+        String secret = Tokens.draw();
+        cluster.run(Tokens.create(
+                cluster.image, "t" + cluster.image.version(), Grant.ALL, 1, secret, by, cluster.millis()));
+        return secret;
+    }
+
+    private boolean opensMail(String password) throws IOException {
+        return cluster.mail.logIn(ANN, new Secret.Password(password)) instanceof Directory.LogIn.Accepted;
+    }
+
+    @Test
+    void codesAreThoseOfRfc6238() {
+        assertThat(Stream.of(59L, 1111111109L, 1111111111L, 1234567890L, 2000000000L, 20000000000L)
+                        .map(seconds -> KEY.code(seconds * 1000)))
+                .containsExactly("287082", "081804", "050471", "005924", "279037", "353130");
+        assertThat(KEY.step("287 082", 89_000)).hasValue(1);
+        assertThat(KEY.step("287082", 90_000)).isEmpty();
+    }
+
+    @Test
+    void aSessionEndsBySignOutTimeOrANewPassword() throws IOException {
+        String first = signIn(" Ann@Example.ORG");
+        String second = signIn(ANN);
+        String eva = signIn("eva@xn--bcher-kva.example");
+        assertThat(role(eva)).contains(Role.USER);
+        assertThat(Stream.of("", ".", "%%", first + "a").map(this::role)).containsOnly(Optional.empty());
+
+        cluster.n1.signIn().signOut(first);
+        cluster.pass(Duration.ofHours(1));
+        assertThat(role(first)).isEmpty();
+        assertThat(role(eva)).isEmpty();
+        assertThat(role(second)).contains(Role.CLUSTER);
+
+        cluster.run(new Command.SetPassword(ANN, "other"));
+        assertThat(role(second)).isEmpty();
+        cluster.n1.sweep(true);
+        assertThat(WebSession.TABLE.all(cluster.image)).isEmpty();
+    }
+
+    @Test
+    void aUserHasTenSessionsAndEndsNobodyElses() throws IOException {
+        for (int i = 0; i < 12; i++) {
+            signIn(BOB);
+        }
+        List<WebSession> all = WebSession.list(cluster.image, cluster.millis());
+        assertThat(all).hasSize(10);
+        assertThatThrownBy(() -> account().endSession(all.getFirst().id())).hasMessageContaining("no session");
+    }
+
+    @Test
+    void wrongPasswordsShutOutOneAddressOnAllNodes() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            assertThatThrownBy(() -> cluster.n2.signIn().withPassword(ANN, "guess", THERE))
+                    .hasMessageContaining("wrong");
+        }
+        assertThatThrownBy(() -> cluster.n1.signIn().withPassword(ANN, PASSWORD, THERE))
+                .hasMessageContaining("too many");
+        assertThat(role(signIn(ANN))).isPresent();
+    }
+
+    @Test
+    void aCodeWorksOnceInTheCluster() throws IOException {
+        String before = signIn(ANN);
+        Account.Enrolled enrolled = enrol();
+        assertThat(role(before)).isEmpty();
+        assertThat(role(signIn(ANN))).isEmpty();
+        assertThat(role(enrolled.session())).isPresent();
+
+        for (String code : List.of(code(), enrolled.recoveryCodes().getLast().toUpperCase(Locale.ROOT))) {
+            assertThat(role(signIn(cluster.n1, code))).contains(Role.CLUSTER);
+            assertThatThrownBy(() -> signIn(cluster.n2, code)).hasMessageContaining("has been used");
+        }
+    }
+
+    @Test
+    void ofTwoNodesThatCheckACodeAtOnceOneWins() throws IOException {
+        enrol();
+        String begun = signIn(ANN);
+        cluster.beforeNextSubmit =
+                () -> assertThatCode(() -> signIn(cluster.n2, code())).doesNotThrowAnyException();
+        assertThatThrownBy(() -> cluster.n1.signIn().withCode(begun, code(), HERE))
+                .hasMessageContaining("just been used");
+    }
+
+    @Test
+    void codesCannotBeGuessedFromNodeToNode() throws IOException {
+        enrol();
+        for (int i = 0; i < 10; i++) {
+            assertThatThrownBy(() -> signIn(cluster.n1, "000000")).hasMessageContaining("wrong");
+        }
+        assertThatThrownBy(() -> signIn(cluster.n2, code())).hasMessageContaining("too many");
+        cluster.pass(Duration.ofMinutes(5));
+        assertThat(role(signIn(cluster.n2, code()))).isPresent();
+    }
+
+    @Test
+    void withoutAQuorumAdministratorsLookAndNeverMore() throws IOException {
+        Account.Enrolled enrolled = enrol();
+        String token = token(ANN);
+        cluster.quorum = false;
+
+        String during = signIn(cluster.n1, code());
+        String byLink = cluster.n1.signIn().withLink(cluster.n2.signIn().link("operator:admin"), HERE);
+        assertThat(Stream.of(during, byLink, enrolled.session()).map(this::role))
+                .containsOnly(Optional.of(Role.READ_ONLY));
+        assertThat(cluster.n2.bearer(token, HERE).map(Caller::role)).contains(Role.READ_ONLY);
+        assertThatThrownBy(() -> signIn(BOB)).hasMessageContaining("no quorum");
+        assertThatThrownBy(() -> signIn(cluster.n1, enrolled.recoveryCodes().getFirst()))
+                .hasMessageContaining("no quorum");
+
+        cluster.quorum = true;
+        Wait.until("the quorum is noticed", () -> role(enrolled.session()).orElseThrow() == Role.CLUSTER);
+        assertThat(role(during)).contains(Role.READ_ONLY);
+        assertThatThrownBy(() -> signIn(cluster.n2, code())).hasMessageContaining("has been used");
+    }
+
+    @Test
+    void aLinkWorksOnceDespiteTheRulesUntilItsOperatorIsEvicted() throws IOException {
+        cluster.run(UpdateRegistry.of("", new AccessRules(List.of("10.0.0.0/8"), true).write()));
+        String link = cluster.n1.signIn().link("operator:olga");
+        String token = token("operator:olga");
+        assertThat(role(link)).isEmpty();
+
+        String session = cluster.n2.signIn().withLink(link, HERE);
+        assertThat(role(session)).contains(Role.CLUSTER);
+        assertThatThrownBy(() -> cluster.n1.signIn().withLink(link, HERE)).hasMessageContaining("has been used");
+        assertThatThrownBy(() -> cluster.n1.bearer(token, HERE)).hasMessageContaining("allowed networks");
+
+        cluster.run(new AccessCommand.EvictOutsider("operator:olga"));
+        assertThat(role(session)).isEmpty();
+        assertThat(cluster.n1.bearer(token, HERE)).isEmpty();
+    }
+
+    @Test
+    void aLockOutUndoesItselfUnlessConfirmed() throws IOException {
+        String session = signIn(ANN);
+        Write revoke = Roles.revoke(cluster.image, cluster.user(ANN));
+        for (Write risky : List.of(
+                new AccessRules(List.of("10.0.0.0/8"), false).write(),
+                new AccessRules(List.of(), true).write(),
+                revoke)) {
+            cluster.run(Unconfirmed.change(risky, "risky", true, cluster.millis()));
+            assertThat(role(session)).contains(Role.USER);
+            cluster.pass(Duration.ofMinutes(10));
+            assertThat(role(session)).contains(Role.CLUSTER);
+            assertThatThrownBy(() -> Unconfirmed.confirm(cluster.image, cluster.millis()))
+                    .hasMessageContaining("undone");
+        }
+        cluster.n1.sweep(true);
+        assertThat(Unconfirmed.TABLE.all(cluster.image)).isEmpty();
+
+        cluster.run(Unconfirmed.change(revoke, "meant", true, cluster.millis()));
+        cluster.run(Unconfirmed.confirm(cluster.image, cluster.millis()));
+        cluster.pass(Duration.ofMinutes(10));
+        assertThat(role(session)).contains(Role.USER);
+    }
+
+    @Test
+    void aTokenEndsAndHasNoMoreThanItsCreator() {
+        String token = token(ANN);
+        assertThatThrownBy(() -> token("token:t")).hasMessageContaining("cannot create");
+        cluster.grant(ANN, "Help Desk");
+        assertThat(cluster.n2.bearer(token, HERE)).isEmpty();
+        cluster.grant(ANN, "cluster");
+        assertThat(cluster.n2.bearer(token, HERE)).isPresent();
+        cluster.pass(Duration.ofDays(1));
+        assertThat(cluster.n2.bearer(token, HERE)).isEmpty();
+    }
+
+    @Test
+    void appPasswordsOpenMailAndNotTheWeb() throws IOException {
+        assertThatThrownBy(() -> account().addAppPassword("guess", "phone")).hasMessageContaining("wrong");
+        String phone = account().addAppPassword(PASSWORD, "Phone");
+        String laptop = account().addAppPassword(PASSWORD, "laptop");
+        assertThatThrownBy(() -> cluster.n1.signIn().withPassword(ANN, phone, HERE))
+                .hasMessageContaining("wrong");
+        assertThat(opensMail(PASSWORD)).isTrue();
+
+        enrol();
+        account().revokeAppPassword("phone");
+        assertThat(opensMail(PASSWORD)).isFalse();
+        assertThat(opensMail(phone)).isFalse();
+        assertThat(opensMail(laptop)).isTrue();
+
+        cluster.run(new Command.SetPassword(ANN, "other"));
+        assertThat(opensMail(laptop)).isFalse();
+    }
+
+    @Test
+    void everythingGoesWithItsUser() throws IOException {
+        account().addAppPassword(PASSWORD, "phone");
+        enrol();
+        token(ANN);
+        assertThat(cluster.image.registry().tables()).hasSize(5);
+
+        cluster.run(new Command.RemoveUser(ANN));
+        assertThat(cluster.image.registry().tables()).isEmpty();
+        cluster.run(new Command.RestoreUser(ANN, ""));
+        assertThat(role(signIn(ANN))).contains(Role.USER);
+    }
+}

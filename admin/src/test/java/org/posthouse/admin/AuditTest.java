@@ -1,0 +1,135 @@
+package org.posthouse.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.posthouse.admin.AccessCluster.ANN;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.Link;
+
+class AuditTest {
+    private static final long SHELF_BYTES = 4000;
+
+    @TempDir
+    Path folder;
+
+    private AccessCluster cluster;
+
+    @BeforeEach
+    void create() {
+        cluster = new AccessCluster(folder);
+    }
+
+    private static AuditEntry action(String via, String what) {
+        return AuditEntry.begin(ANN, "192.0.2.1", via, what).ended(AuditEntry.DONE, "");
+    }
+
+    private static List<String> found(Audit audit, String text) throws IOException {
+        return audit.find(new AuditQuery("", text, 0, 0, 100)).entries().stream()
+                .map(AuditEntry::what)
+                .toList();
+    }
+
+    /// On a slow disk `record` does not wait for the end.
+    private static void record(Audit audit, String via, String what) {
+        audit.record(action(via, what));
+        Wait.until(what, () -> found(audit, what).contains(what));
+    }
+
+    private List<AuditEntry.Difference> changes(Command command) {
+        ClusterImage before = cluster.image;
+        cluster.run(command);
+        return ImageDiff.between(before, cluster.image);
+    }
+
+    @Test
+    void showsBeforeAndAfterButNoSecret() {
+        assertThat(changes(new Command.SetQuota(ANN, 5)))
+                .containsExactly(new AuditEntry.Difference("users/ann@example.org/quotaBytes", "0", "5"));
+        for (Command command : List.of(
+                new Command.SetPassword(ANN, "s3cr3t"),
+                new Command.AddUser("new@example.org", "s3cr3t", Optional.empty(), 0),
+                UpdateRegistry.of(
+                        "",
+                        Write.put("jobs", "a", "{\"deep\":[{\"tokenHash\":\"s3cr3t\"}]}")
+                                .withSecret("s3cr3t")))) {
+            assertThat(changes(command).toString()).contains(AuditEntry.HIDDEN).doesNotContain("s3cr3t");
+        }
+        assertThat(Stream.of(
+                                "start-command=run s3cr3t",
+                                "https://hooks.example/s3cr3t",
+                                "imaps://ann:s3cr3t@old.example")
+                        .map(value -> AuditEntry.argument("value", value)))
+                .noneMatch(shown -> shown.contains("s3cr3t"));
+    }
+
+    @Test
+    void outlivesItsNodeAndReachesOneThatWasAway() throws IOException {
+        AuditFiles second = new AuditFiles(folder.resolve("n2"), Audit.SHELF_BYTES_MAX);
+        List<Link> links = new ArrayList<>();
+        Audit first = new Audit(folder.resolve("n1"), Audit.SHELF_BYTES_MAX, () -> links, cluster);
+        record(first, "api", "while alone");
+        links.add(new DirectLink(new AuditCopies(second)));
+        record(first, "api", "together");
+        Wait.until(
+                "the copy",
+                () -> new AuditQuery("", "", 0, 0, 9).run(second).entries().size() == 2);
+        second.write(second.lengths().firstKey(), second.lengths().firstEntry().getValue(), new byte[] {'{', '"'
+        }); // a crash
+
+        new Audit(folder.resolve("n3"), Audit.SHELF_BYTES_MAX, () -> links, cluster).maintain();
+
+        assertThat(found(new Audit(folder.resolve("n3"), Audit.SHELF_BYTES_MAX, List::of, cluster), ""))
+                .containsExactly("together", "while alone");
+        assertThatThrownBy(() -> second.read("../secret-keys", 0)).hasMessageContaining("no segment");
+    }
+
+    @Test
+    void isBoundedAndNoFloodPushesOutAdministrators() throws IOException {
+        Audit audit = new Audit(folder, SHELF_BYTES, List::of, cluster);
+        record(audit, "api", "ancient");
+        cluster.pass(AuditFiles.KEPT.plusDays(1));
+        record(audit, "api", "important");
+        for (int i = 0; i < 30; i++) {
+            record(audit, AuditEntry.OWN_PAGE, "flood " + i);
+        }
+        audit.maintain();
+
+        assertThat(found(audit, ""))
+                .startsWith("flood 29")
+                .endsWith("important")
+                .doesNotContain("flood 0");
+    }
+
+    @Test
+    void filtersAndPages() throws IOException {
+        Audit audit = cluster.n1.audit();
+        long start = cluster.millis();
+        for (String what : List.of("=cmd()", "second", "third")) {
+            record(audit, "api", what);
+            cluster.pass(Duration.ofDays(1));
+        }
+        assertThat(audit.find(new AuditQuery("bob", "", 0, 0, 2)).entries()).isEmpty();
+        assertThat(audit.find(new AuditQuery("ANN", "", 0, 0, 2)).more()).isTrue();
+        assertThat(audit.find(new AuditQuery("ANN", "", start + 1, 0, 2)).more())
+                .isFalse();
+        assertThat(AuditEntry.csv(audit.find(new AuditQuery("192.0.2.1", "", 0, start + 1, 2))
+                        .entries()))
+                .contains(",'=cmd(),")
+                .hasLineCount(2);
+    }
+}

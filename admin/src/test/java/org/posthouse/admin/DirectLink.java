@@ -1,0 +1,48 @@
+package org.posthouse.admin;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.LinkStream;
+import org.posthouse.wire.Opening;
+import org.posthouse.wire.PeerCertificate;
+
+/// Hands calls and notices straight to one service.
+record DirectLink(LinkService service) implements Link {
+    @Override
+    public String peer() {
+        return "node:other";
+    }
+
+    @Override
+    public PeerCertificate certificate() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public LinkStream open(Opening opening) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
+            throws IOException {
+        return service.call(this, head, request);
+    }
+
+    @Override
+    public boolean notice(Opening head, byte[] message) {
+        service.notice(this, head, message);
+        return true;
+    }
+
+    @Override
+    public boolean up() {
+        return true;
+    }
+
+    @Override
+    public void close() {}
+}

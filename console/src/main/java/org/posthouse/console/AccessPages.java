@@ -1,0 +1,107 @@
+package org.posthouse.console;
+
+import io.helidon.webserver.http.HttpRules;
+import io.helidon.webserver.http.HttpService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.posthouse.admin.Access;
+import org.posthouse.admin.AccessRules;
+import org.posthouse.admin.AuditEntry;
+import org.posthouse.admin.AuditQuery;
+import org.posthouse.admin.ClusterView;
+import org.posthouse.admin.Operations;
+import org.posthouse.admin.Permission;
+import org.posthouse.admin.Roles;
+import org.posthouse.admin.Tokens;
+import org.posthouse.admin.Unconfirmed;
+import org.posthouse.admin.WebSession;
+import org.posthouse.cluster.ClusterImage;
+
+/// Roles, tokens and the audit log; it also registers the pages for signing in and people's own.
+public record AccessPages(ClusterView cluster, Operations operations, Access access) implements HttpService {
+    private static final String ROLES = "/access/roles";
+    private static final String TOKENS = "/access/tokens";
+    private static final int SHOWN_MAX = 50;
+
+    @Override
+    public void routing(HttpRules rules) {
+        Routes routes = new Routes(rules, cluster, operations, new SessionCookie(access)::caller);
+        new SignInPages(access.signIn()).register(routes);
+        new AccountPages(routes, access).register();
+        routes.get(ROLES, Permission.VIEW_AUDIT, this::roles);
+        routes.post(ROLES + "/grant", change(ROLES, "role grant", "user", "role", "domain"));
+        routes.post(ROLES + "/revoke", change(ROLES, "role revoke", "user"));
+        routes.post("/access/rules", change(ROLES, "access set", "networks", "second-factor"));
+        routes.post("/access/confirm", change(ROLES, "access confirm"));
+        routes.post("/access/end-session", change(ROLES, "access end-session", "id"));
+        routes.post("/access/reset-second-factor", change("/people", "access reset-second-factor", "user"));
+        routes.get(
+                TOKENS,
+                Permission.VIEW_AUDIT,
+                visit -> visit.show("tokens", Map.of("tokens", Tokens.list(cluster.image(), access.now()))));
+        routes.post(
+                TOKENS,
+                visit -> showOnce(
+                        visit,
+                        "Your token",
+                        "Send it in the header Authorization, after the word Bearer.",
+                        List.of(visit.run("token create", visit.arguments("name", "scope", "domain", "days"))
+                                .path("token")
+                                .asText()),
+                        TOKENS));
+        routes.post(TOKENS + "/revoke", change(TOKENS, "token revoke", "name"));
+        routes.get(
+                "/audit",
+                Permission.VIEW_AUDIT,
+                visit -> visit.show(
+                        "audit",
+                        Map.of(
+                                "found",
+                                find(visit, SHOWN_MAX),
+                                "who",
+                                visit.field("who"),
+                                "text",
+                                visit.field("text"),
+                                "until",
+                                visit.field("until"))));
+        routes.get("/audit.csv", Permission.VIEW_AUDIT, visit -> {
+            String csv = AuditEntry.csv(find(visit, AuditQuery.ENTRIES_MAX).entries());
+            visit.response().header("Content-Disposition", "attachment; filename=audit.csv");
+            visit.send("text/csv", csv);
+        });
+    }
+
+    /// Secrets that are not kept.
+    static void showOnce(Visit visit, String title, String lead, List<String> secrets, String back) {
+        visit.show("shownOnce", Map.of("title", title, "lead", lead, "secrets", secrets, "back", back));
+    }
+
+    private static Routes.Page change(String back, String operation, String... fields) {
+        return visit -> visit.redirect(
+                back,
+                Text.sentence(visit.run(operation, visit.arguments(fields))
+                        .path("message")
+                        .asText()));
+    }
+
+    private void roles(Visit visit) {
+        ClusterImage image = cluster.image();
+        long now = access.now();
+        visit.show(
+                "roles",
+                Map.of(
+                        "holders", Roles.list(image, now),
+                        "rules", AccessRules.of(image, now),
+                        "unconfirmed", Unconfirmed.list(image, now),
+                        "sessions",
+                                WebSession.list(image, now).stream()
+                                        .limit(SHOWN_MAX)
+                                        .toList()));
+    }
+
+    private AuditQuery.Found find(Visit visit, int max) throws IOException {
+        long until = visit.field("until").matches("\\d{1,13}") ? Long.parseLong(visit.field("until")) : 0;
+        return access.audit().find(new AuditQuery(visit.field("who"), visit.field("text"), 0, until, max));
+    }
+}

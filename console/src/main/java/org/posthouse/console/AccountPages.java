@@ -1,0 +1,150 @@
+package org.posthouse.console;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.posthouse.admin.Access;
+import org.posthouse.admin.Account;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.HttpServer;
+import org.posthouse.admin.Problem;
+import org.posthouse.admin.SecondFactors;
+import org.posthouse.admin.SignedIn;
+import org.posthouse.admin.Totp;
+import org.posthouse.admin.WebSession;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.directory.AppPassword;
+
+/// People's own pages.
+record AccountPages(Routes routes, Access access) {
+    private static final String HOME = "/account";
+
+    private interface Page {
+        void serve(Visit visit, Account account) throws IOException;
+    }
+
+    void register() {
+        routes.get(HOME, own(this::security));
+        routes.post(HOME + "/password", own(AccountPages::password));
+        routes.get(HOME + "/second-factor", own((visit, account) -> {
+            Totp key = Totp.draw();
+            visit.show(
+                    "accountFactor",
+                    Map.of(
+                            "key",
+                            key.secret(),
+                            "qr",
+                            QrPicture.of(key.uri(account.user().address()))));
+        }));
+        routes.post(HOME + "/second-factor", own(AccountPages::enrol));
+        routes.post(HOME + "/second-factor/remove", own((visit, account) -> {
+            account.removeSecondFactor(visit.secret("password"), visit.field("code"));
+            visit.redirect(HOME, "Your second factor is off.");
+        }));
+        routes.post(
+                HOME + "/app-passwords",
+                own((visit, account) -> AccessPages.showOnce(
+                        visit,
+                        "Your app password",
+                        "Enter it in your mail program in place of your password, with the hyphens.",
+                        List.of(account.addAppPassword(visit.secret("password"), visit.field("name"))),
+                        HOME)));
+        routes.post(HOME + "/app-passwords/revoke", own((visit, account) -> {
+            SessionCookie.set(visit, account.revokeAppPassword(visit.field("name")));
+            visit.redirect(HOME, "The app password is revoked.");
+        }));
+        routes.post(HOME + "/sessions/end", own((visit, account) -> {
+            account.endSession(visit.field("id"));
+            visit.redirect(HOME, "The session has ended.");
+        }));
+        registerMail();
+    }
+
+    private void registerMail() {
+        routes.get(
+                "/my/forward",
+                own((visit, account) -> visit.show(
+                        "myForward",
+                        Map.of(
+                                "forward",
+                                Optional.ofNullable(routes.cluster()
+                                        .image()
+                                        .directory()
+                                        .forwards()
+                                        .get(account.user().address()))))));
+        routes.post("/my/forward", own((visit, account) -> {
+            account.forward(
+                    visit.secret("password"),
+                    visit.field("targets"),
+                    !visit.field("keep-copy").isEmpty());
+            visit.redirect("/my/forward", "Your mail is forwarded.");
+        }));
+        routes.post("/my/forward/remove", own((visit, account) -> {
+            account.stopForwarding();
+            visit.redirect("/my/forward", "Your mail is no longer forwarded.");
+        }));
+        routes.get(
+                "/my/quarantine", own((visit, account) -> visit.show("myQuarantine", Map.of("held", account.held()))));
+        routes.post("/my/quarantine/release", own((visit, account) -> {
+            account.release(visit.field("id"));
+            visit.redirect("/my/quarantine", "The message is on its way to you.");
+        }));
+    }
+
+    private Routes.Page own(Page page) {
+        return visit -> {
+            Caller _ = visit.caller();
+            Optional<User> user = SessionCookie.found(visit.request()).flatMap(SignedIn::user);
+            if (user.isEmpty()) {
+                visit.show("accountNone", Map.of());
+                return;
+            }
+            try {
+                page.serve(
+                        visit,
+                        new Account(access, routes.operations(), user.get(), HttpServer.client(visit.request())));
+            } catch (IllegalArgumentException e) {
+                throw new Problem(400, e.getMessage());
+            }
+        };
+    }
+
+    private void security(Visit visit, Account account) {
+        ClusterImage image = routes.cluster().image();
+        User user = account.user();
+        visit.show(
+                "account",
+                Map.of(
+                        "ldap", user.ldap().isPresent(),
+                        "factor", SecondFactors.has(image, user),
+                        "recoveryCodes", SecondFactors.recoveryCodes(image, user),
+                        "appPasswords", AppPassword.of(image.registry(), user),
+                        "sessions", WebSession.of(image, user, access.now()),
+                        "current",
+                                SessionCookie.found(visit.request())
+                                        .orElseThrow()
+                                        .session()));
+    }
+
+    private static void password(Visit visit, Account account) throws IOException {
+        if (!visit.secret("new").equals(visit.secret("again"))) {
+            throw new Problem(400, "the two new passwords differ");
+        }
+        SessionCookie.set(visit, account.changePassword(visit.secret("password"), visit.secret("new")));
+        visit.redirect(HOME, "Your password is changed.");
+    }
+
+    private static void enrol(Visit visit, Account account) throws IOException {
+        Account.Enrolled enrolled =
+                account.addSecondFactor(visit.secret("password"), new Totp(visit.field("key")), visit.field("code"));
+        SessionCookie.set(visit, enrolled.session());
+        AccessPages.showOnce(
+                visit,
+                "Your recovery codes",
+                "Your second factor is on. If you lose your phone, each of these codes signs you in once.",
+                enrolled.recoveryCodes(),
+                HOME);
+    }
+}

@@ -1,0 +1,66 @@
+package org.posthouse.console;
+
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Method;
+import io.helidon.webserver.http.ServerRequest;
+import java.util.Optional;
+import org.posthouse.admin.Access;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.HttpServer;
+import org.posthouse.admin.Problem;
+import org.posthouse.admin.SignedIn;
+
+/// The browser's side of a session.
+public record SessionCookie(Access access) {
+    /// The prefix keeps neighbouring hosts from setting it.
+    private static final String NAME = "__Host-session";
+
+    private static final HeaderName FETCH_SITE = HeaderNames.create("Sec-Fetch-Site");
+
+    /// Who is signed in. Every page asks this first, so it also refuses what another site had the browser send.
+    public Optional<Caller> caller(ServerRequest request) {
+        boolean reads = request.prologue().method().equals(Method.GET);
+        if (!reads && !sameOrigin(request)) {
+            throw new Problem(403, "the request did not come from this console's own pages");
+        }
+        if (request.path().path().startsWith("/sign-")) {
+            return Optional.empty();
+        }
+        Optional<SignedIn> signedIn = Optional.of(secret(request))
+                .filter(secret -> !secret.isEmpty())
+                .flatMap(secret -> access.session(secret, HttpServer.client(request)));
+        if (!reads && signedIn.filter(SignedIn::lookOnly).isPresent()) {
+            throw new Problem(503, signedIn.get().remark());
+        }
+        signedIn.ifPresent(request.context()::register);
+        return signedIn.map(SignedIn::caller);
+    }
+
+    /// By headers that no page can set. Browsers from before 2023 send only the second.
+    private static boolean sameOrigin(ServerRequest request) {
+        return request.headers().first(FETCH_SITE).map("same-origin"::equals).orElseGet(() -> request.headers()
+                .first(HeaderNames.ORIGIN)
+                .orElse("")
+                .equalsIgnoreCase("https://" + request.authority()));
+    }
+
+    /// What [#caller] found.
+    static Optional<SignedIn> found(ServerRequest request) {
+        return request.context().get(SignedIn.class);
+    }
+
+    static String secret(ServerRequest request) {
+        return request.headers().cookies().first(NAME).orElse("");
+    }
+
+    /// @param secret `""` deletes the cookie
+    static void set(Visit visit, String secret) {
+        visit.response()
+                .headers()
+                .add(
+                        HeaderNames.SET_COOKIE,
+                        NAME + "=" + secret + "; Path=/; Secure; HttpOnly; SameSite=Lax"
+                                + (secret.isEmpty() ? "; Max-Age=0" : ""));
+    }
+}

@@ -1,0 +1,69 @@
+@import java.util.List
+@import org.posthouse.admin.WebSession
+@import org.posthouse.directory.AppPassword
+@param Frame frame
+@param boolean ldap
+@param boolean factor
+@param int recoveryCodes
+@param List<AppPassword> appPasswords
+@param List<WebSession> sessions
+@param WebSession current
+@template.layout(frame = frame, title = "Your account", lead = current.name(), body = @`
+  <div class="columns">
+    @template.part.card(title = "Password", body = @`
+      @if(ldap)
+        <p>Your password comes from your organisation's directory. Change it there.</p>
+      @else
+        <p class="muted">A new password signs you out elsewhere and revokes your app passwords.</p>
+        @template.part.form(action = "/account/password", submit = "Change password", body = @`
+          @template.part.password(label = "Current password")
+          @template.part.field(label = "New password", name = "new", type = "password", autocomplete = "new-password")
+          @template.part.field(label = "New password again", name = "again", type = "password", autocomplete = "new-password")
+        `)
+      @endif
+    `)
+    @template.part.card(title = "Second factor", body = @`
+      <p class="muted">With a code from your phone, a stolen password opens neither this page nor your mail.</p>
+      @if(factor)
+        <p>@template.part.badge(text = "on", tone = "good") ${Text.count(recoveryCodes, "recovery code")} left. For a new phone or new codes, turn it off and on again.</p>
+        @template.part.form(action = "/account/second-factor/remove", submit = "Turn off", look = "danger", body = @`
+          @template.part.password()
+          @template.part.field(label = "Code or recovery code", name = "code", autocomplete = "one-time-code")
+        `)
+      @else
+        <p>@template.part.badge(text = "off", tone = "warn")</p>
+        <a class="button" href="/account/second-factor">Set up a second factor</a>
+      @endif
+    `)
+  </div>
+  @template.part.card(title = "App passwords", lead = "One for each mail program, so that you can revoke it alone. They do not work on this page.", body = @`
+    @template.part.table(columns = "Name|Created|Actions", empty = appPasswords.isEmpty(),
+        otherwise = factor ? "You have none, and your mail programs need one." : "You have none.", rows = @`
+      @for(AppPassword each : appPasswords)
+        <tr>
+          <td>${each.name()}</td>
+          <td>${frame.time(each.created())}</td>
+          <td>@template.part.rowButton(action = "/account/app-passwords/revoke", submit = "Revoke", name = "name", value = each.name(), confirm = "Revoke this app password?")</td>
+        </tr>
+      @endfor
+    `)
+    @template.part.form(action = "/account/app-passwords", submit = "Create app password", body = @`
+      <div class="fields">
+        @template.part.field(label = "Device or program", name = "name")
+        @template.part.password()
+      </div>
+    `)
+  `)
+  @template.part.card(title = "Where you are signed in", body = @`
+    @template.part.table(columns = "From|Since|Ends|Actions", empty = sessions.isEmpty(), rows = @`
+      @for(WebSession each : sessions)
+        <tr>
+          <td>${each.client()} @if(each.equals(current))@template.part.badge(text = "this browser")@endif</td>
+          <td>${frame.time(each.started())}</td>
+          <td>${frame.time(each.expires())}</td>
+          <td>@template.part.rowButton(action = "/account/sessions/end", submit = "End", name = "id", value = each.id())</td>
+        </tr>
+      @endfor
+    `)
+  `)
+`)

@@ -1,0 +1,2 @@
+@param String label = "Your password"
+@template.part.field(label = label, name = "password", type = "password", autocomplete = "current-password")

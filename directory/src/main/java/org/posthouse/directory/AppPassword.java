@@ -1,0 +1,112 @@
+package org.posthouse.directory;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.cluster.UserRecords;
+import org.posthouse.directory.Directory.LogIn;
+import org.posthouse.wire.LogText;
+import org.posthouse.wire.ScramSalt;
+import org.posthouse.wire.Secret;
+
+/// A password for one mail program. It works for IMAP, POP3 and SMTP, and not on the web.
+///
+/// @param created in milliseconds since 1970
+/// @param passwordHash of [RandomSecrets#hash]
+/// @param credential for SCRAM, with the salt of the main password: a client is told the salt before it proves anything
+public record AppPassword(String name, long created, String passwordHash, String credential) {
+    private static final int PER_USER_MAX = 20;
+    private static final int NAME_CHARS_MAX = 60;
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /// A user's, by name.
+    public static List<AppPassword> of(Registry registry, User user) {
+        return UserRecords.of(registry, UserRecords.APP_PASSWORDS, user.storedAs()).values().stream()
+                .map(AppPassword::read)
+                .toList();
+    }
+
+    private static AppPassword read(Registry.Entry entry) {
+        try {
+            return JSON.readValue(entry.value(), AppPassword.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The command that adds one.
+    ///
+    /// @param password of [RandomSecrets#typable]
+    /// @throws IllegalArgumentException if the name is bad or taken, or there are too many
+    public static UpdateRegistry add(ClusterImage image, User user, String name, String password, long now) {
+        if (name.isBlank()
+                || name.length() > NAME_CHARS_MAX
+                || !LogText.escaped(name).equals(name)) {
+            throw new IllegalArgumentException(
+                    "an app password needs a name of 1 to " + NAME_CHARS_MAX + " printable characters");
+        }
+        if (image.registry().get(UserRecords.APP_PASSWORDS, key(user, name)).isPresent()) {
+            throw new IllegalArgumentException("there is an app password '" + name + "' already");
+        }
+        if (of(image.registry(), user).size() >= PER_USER_MAX) {
+            throw new IllegalArgumentException("a user has at most " + PER_USER_MAX + " app passwords; revoke one");
+        }
+        ScramSalt salt = StoredPassword.parse(user.passwordHash())
+                .scram()
+                .map(ScramCredential::salt)
+                .orElseGet(() -> ScramCredential.saltOf(image.id(), user.address()));
+        var added = new AppPassword(
+                name.strip(),
+                now,
+                RandomSecrets.hash(password),
+                ScramCredential.of(password, salt).text());
+        return UpdateRegistry.of(
+                "",
+                Write.put(
+                                UserRecords.APP_PASSWORDS,
+                                key(user, name),
+                                JSON.valueToTree(added).toString())
+                        .ifUnchanged(image.registry()));
+    }
+
+    /// The command that revokes one.
+    ///
+    /// @throws IllegalArgumentException if there is none of that name
+    public static UpdateRegistry revoke(Registry registry, User user, String name) {
+        if (registry.get(UserRecords.APP_PASSWORDS, key(user, name)).isEmpty()) {
+            throw new IllegalArgumentException(user.address() + " has no app password '" + name + "'");
+        }
+        return UpdateRegistry.of("", Write.remove(UserRecords.APP_PASSWORDS, key(user, name)));
+    }
+
+    private static String key(User user, String name) {
+        return UserRecords.key(user.storedAs(), name.strip().toLowerCase(Locale.ROOT));
+    }
+
+    /// Empty unless the secret is one of the user's app passwords.
+    static Optional<LogIn> logIn(Registry registry, User user, Secret secret) {
+        return of(registry, user).stream()
+                .flatMap(each -> each.signature(secret).stream())
+                .findFirst()
+                .map(signature -> new LogIn.Accepted(user, signature));
+    }
+
+    private Optional<String> signature(Secret secret) {
+        return switch (secret) {
+            case Secret.Password(String typed) ->
+                RandomSecrets.hash(typed).equals(passwordHash) ? Optional.of("") : Optional.empty();
+            case Secret.ScramProof proof -> ScramCredential.parse(credential).flatMap(scram -> scram.verify(proof));
+            case Secret.BearerToken _ -> Optional.empty();
+        };
+    }
+}
