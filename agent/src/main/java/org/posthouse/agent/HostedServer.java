@@ -27,6 +27,7 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Housekeeping;
 import org.posthouse.mailstore.OpenedBy;
+import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
@@ -465,10 +466,11 @@ final class HostedServer implements AutoCloseable {
 
     /// To the level of the store that goes with a feature level (HACKING.md, "What is stored").
     private void raise(StoreService mail, int featureLevel) {
-        var unused = mail.raise(featureLevel >= 10 ? 4 : 3).exceptionally(failure -> {
-            LOG.debug("{}: tried again: {}", name, failure.getMessage());
-            return null;
-        });
+        var unused = mail.raise(featureLevel >= 12 ? 5 : featureLevel >= 10 ? 4 : 3)
+                .exceptionally(failure -> {
+                    LOG.debug("{}: tried again: {}", name, failure.getMessage());
+                    return null;
+                });
     }
 
     /// Marks that an `Open` is about to be proposed: its room is taken from now on.
@@ -494,14 +496,14 @@ final class HostedServer implements AutoCloseable {
     /// Lets due housekeeping be done, and the services be looked after; returns at once.
     ///
     /// @param featureLevel of the image
-    void tick(int featureLevel) {
+    void tick(int featureLevel, Retention retention) {
         Hosting now = hosting;
         if (featureLevel >= ClusterImage.MAIL_RULES_LEVEL && now != null) {
             now.mail().ifPresent(mail -> raise(mail.store(), featureLevel));
         }
         services.tick();
         if (!failed) {
-            upkeep.tick();
+            upkeep.tick(retention);
         }
     }
 

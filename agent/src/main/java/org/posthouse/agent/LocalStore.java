@@ -11,6 +11,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Changes;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.DeletedRow;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
@@ -200,6 +201,11 @@ final class LocalStore implements MailStore {
     @Override
     public List<Queued> queued(long afterNumber, int max) {
         return store().queued(afterNumber, max);
+    }
+
+    @Override
+    public List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
+        return store().deleted(names.stored(user), fromDeletion, afterUid, max);
     }
 
     @Override

@@ -350,7 +350,7 @@ public final class NodeAgent implements AutoCloseable {
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
                     parts.servers().forEach(hosted -> {
-                        hosted.tick(image().featureLevel());
+                        hosted.tick(image().featureLevel(), Retentions.of(image(), parts.pulse.facts(), hosted.name()));
                         hosted.cover(image(), parts.pulse().peers());
                     });
                     removed.tick(image());

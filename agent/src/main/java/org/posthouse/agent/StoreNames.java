@@ -176,6 +176,8 @@ final class StoreNames {
             case Action.Replace a -> new Action.Replace(a.mailboxId(), a.uid(), append(a.with()));
             case Action.Create a -> new Action.Create(storedSurely(a.user()), a.name(), a.specialUse());
             case Action.Delete a -> new Action.Delete(stored(a.user()), a.name());
+            case Action.Undelete a ->
+                new Action.Undelete(stored(a.user()), a.deletion(), a.uids(), a.into(), a.quotaBytes());
             case Action.Rename a -> new Action.Rename(stored(a.user()), a.from(), a.to());
             case Action.Subscribe a -> new Action.Subscribe(storedSurely(a.user()), a.name(), a.subscribed());
             case Action.SetAcl a -> new Action.SetAcl(a.mailboxId(), stored(a.identifier()), a.change(), a.rights());
@@ -185,7 +187,8 @@ final class StoreNames {
             case Action.Welcome a -> new Action.Welcome(storedSurely(a.user()), a.uses());
             case Action.Heard _, Action.StoreFlags _, Action.Copy _, Action.Move _, Action.Expunge _ -> action;
             case Action.ClaimRecent _, Action.Remember _, Action.Remove _, Action.Forget _ -> action;
-            case Action.DropUser _, Action.HandOver _, Action.Restore _ -> action; // are in the store's names
+            case Action.DropUser _, Action.Purge _, Action.HandOver _, Action.Restore _ ->
+                action; // are in the store's names
         };
     }
 

@@ -3,6 +3,7 @@ package org.posthouse.agent;
 import java.util.Optional;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.mailstore.Housekeeping;
+import org.posthouse.mailstore.Retention;
 
 /// The housekeeping of one virtual server on this node, while the replica that is kept comes and goes.
 final class Upkeep implements ServiceContext.Housekeeper {
@@ -33,9 +34,10 @@ final class Upkeep implements ServiceContext.Housekeeper {
     }
 
     /// Lets what is due be done; returns at once.
-    void tick() {
+    void tick(Retention retention) {
         Housekeeping now = replica;
         if (now != null) {
+            now.retain(retention);
             now.tick(System.nanoTime(), expires());
         }
     }

@@ -54,6 +54,7 @@ public final class Main implements Runnable {
             QuarantineCommand.class,
             IncidentCommand.class,
             RecallCommand.class,
+            UndeleteCommand.class,
             DomainCommand.class,
             DmarcCommand.class,
             ConnectorCommand.class,

@@ -20,6 +20,11 @@ public record Disk(long freeBytes, long totalBytes, long writeMillis, long worst
 
     private static final int STEP = 1000;
 
+    /// How much it lacks of being well clear of full.
+    public long shortBytes(ClusterSettings settings) {
+        return totalBytes == 0 ? 0 : Math.max(0, Disks.clear(this, settings.freePercentMin()) - freeBytes);
+    }
+
     /// The free space in a few words: `1.2 GB of 20 GB`.
     String room() {
         return bytes(freeBytes) + " of " + bytes(totalBytes);

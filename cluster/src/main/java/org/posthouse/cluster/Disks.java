@@ -91,7 +91,7 @@ final class Disks {
     }
 
     /// Half as much again.
-    private static long clear(Disk disk, int percent) {
+    static long clear(Disk disk, int percent) {
         return least(disk, percent) * 3 / 2;
     }
 

@@ -136,6 +136,18 @@ public enum MailProperty {
                     "a language, and others by domain or user, as in en,example.de:de",
                     SettingType.word("", "([^:]+:)?[a-z]{2,3}(-[a-z0-9]{2,8})?").reader()),
             "The language of scanning's notices and of quarantine digests."),
+    UNDELETE_DAYS(
+            "14",
+            SettingType.word("days from 0 (off) to 999", "0|[1-9]\\d{0,2}").also("off", "0"),
+            "How long mail that users delete can be undeleted."),
+    UNDELETE_GIGABYTES(
+            "5",
+            SettingType.word("a number from 1 to 9999", "[1-9]\\d{0,3}"),
+            "How much deleted mail is kept for each user, outside the quota."),
+    CLIENT_HOST(
+            "",
+            new SettingType("a host name", SettingType::domain),
+            "The server that mail programs are told to use; if not set, the name that front ends greet with."),
     ;
 
     /// The feature level at which these can be read.
@@ -171,7 +183,7 @@ public enum MailProperty {
 
     /// The feature level from which on every node obeys it. New entries go to the end.
     int level() {
-        return compareTo(POP3) <= 0 ? LEVEL : SCANNING_LEVEL;
+        return compareTo(POP3) <= 0 ? LEVEL : compareTo(NOTIFY_LANGUAGE) <= 0 ? SCANNING_LEVEL : Registry.LEVEL;
     }
 
     /// Its value unless it is set.

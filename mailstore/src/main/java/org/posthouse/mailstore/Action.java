@@ -296,10 +296,29 @@ public sealed interface Action<R> {
 
     /// POP3's QUIT: those of the set that are still there go, whatever their flags. `OVERLOADED` as long as a node has
     /// an earlier release.
-    record Remove(long mailboxId, UidSet uids) implements Action<Expunged> {
+    ///
+    /// @param recoverable whether their user may undelete them
+    record Remove(long mailboxId, UidSet uids, boolean recoverable) implements Action<Expunged> {
         /// In one action.
         public static final int MESSAGES_MAX = Limits.ACTION_MESSAGES_MAX;
+
+        /// For good.
+        public Remove(long mailboxId, UidSet uids) {
+            this(mailboxId, uids, false);
+        }
     }
+
+    /// Restores messages of one deletion ([MailStore#deleted]), all or nothing; `GONE` if one is not kept any more.
+    ///
+    /// @param into a mailbox, made if it is missing; `""` for the one that they were in
+    /// @param quotaBytes 0 for none
+    record Undelete(String user, long deletion, UidSet uids, String into, long quotaBytes)
+            implements Action<Appended> {}
+
+    /// Lets deleted mail expire ([Retention]).
+    ///
+    /// @param deletions their users, by their numbers
+    record Purge(SortedMap<Long, String> deletions) implements Action<Done> {}
 
     /// What went.
     record Expunged(long modSeq, UidSet uids) {}

@@ -82,6 +82,8 @@ final class ActionCodec {
     private static final int REMEMBER = 30;
     /// The same.
     private static final int REMOVE = 31;
+    private static final int UNDELETE = 32;
+    private static final int PURGE = 33;
 
     private static final int IMPORT = 40;
     private static final int RESTORE = 50;
@@ -136,8 +138,9 @@ final class ActionCodec {
                         .number(move.rights().bits());
             case Expunge expunge ->
                 asked.octet(EXPUNGE).number(expunge.mailboxId()).uids(expunge.uids());
-            case Action.Remove remove ->
-                asked.octet(REMOVE).number(remove.mailboxId()).uids(remove.uids());
+            case Action.Remove remove -> remove(remove, asked.octet(REMOVE), rest);
+            case Action.Undelete undelete -> DeletionActions.encode(undelete, asked.octet(UNDELETE));
+            case Action.Purge purge -> DeletionActions.encode(purge, asked.octet(PURGE));
             case Create create ->
                 asked.octet(CREATE).text(create.user()).text(create.name()).text(create.specialUse());
             case Delete delete -> asked.octet(DELETE).text(delete.user()).text(delete.name());
@@ -294,6 +297,12 @@ final class ActionCodec {
         out.number(likeness.keptMillis());
     }
 
+    /// Earlier releases do not read the flag, and a repeat has the same hash with or without it.
+    private static void remove(Action.Remove remove, ByteWriter asked, ByteWriter rest) {
+        asked.number(remove.mailboxId()).uids(remove.uids());
+        rest.flag(remove.recoverable());
+    }
+
     private static void heard(Heard heard, ByteWriter asked) {
         asked.number(heard.answers().size());
         for (Answered answered : heard.answers()) {
@@ -392,7 +401,9 @@ final class ActionCodec {
             case COPY -> new Copy(asked.number(), asked.uids(), asked.number(), rights(asked));
             case MOVE -> new Move(asked.number(), asked.uids(), asked.number(), rights(asked));
             case EXPUNGE -> new Expunge(asked.number(), asked.uids());
-            case REMOVE -> new Action.Remove(asked.number(), asked.uids());
+            case REMOVE -> new Action.Remove(asked.number(), asked.uids(), !rest.atEnd() && rest.flag());
+            case UNDELETE -> DeletionActions.decodeUndelete(asked);
+            case PURGE -> DeletionActions.decodePurge(asked);
             case CREATE -> new Create(asked.text(), asked.text(), asked.text());
             case DELETE -> new Delete(asked.text(), asked.text());
             case RENAME -> new Rename(asked.text(), asked.text(), asked.text());

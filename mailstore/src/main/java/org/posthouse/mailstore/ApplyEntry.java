@@ -109,6 +109,8 @@ final class ApplyEntry {
             case Action.Move move -> MessageActions.move(work, move);
             case Action.Expunge expunge -> MessageActions.expunge(work, expunge);
             case Action.Remove remove -> MessageActions.remove(work, remove);
+            case Action.Undelete undelete -> DeletionActions.undelete(work, undelete);
+            case Action.Purge purge -> DeletionActions.purge(work, purge);
             case Action.Create create -> MailboxActions.create(work, create);
             case Action.Delete delete -> MailboxActions.delete(work, delete);
             case Action.Rename rename -> MailboxActions.rename(work, rename);

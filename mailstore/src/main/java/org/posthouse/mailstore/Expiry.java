@@ -22,6 +22,9 @@ final class Expiry {
     /// Noted with the time at which it is due.
     static final int UNHEARD = 7;
 
+    /// Not dropped here, but by [Retention].
+    static final int DELETION = 8;
+
     private final Work work;
     private final Entry.Expire entry;
     private int left;
@@ -185,6 +188,9 @@ final class Expiry {
                     return false;
                 }
                 left--;
+                if (work.rows.get(key) == null) {
+                    return true; // This entry has dropped it already, which the scan does not show.
+                }
                 work.rows.delete(key);
                 if (table == Keys.MESSAGE || table == Keys.GONE) {
                     work.reference(Rows.Message.decode(value).bodyId(), -1);

@@ -2,6 +2,7 @@ package org.posthouse.mailstore;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,6 +40,7 @@ public final class Housekeeping implements AutoCloseable {
     private final StoreService store;
     private final StorageGroup group;
     private volatile Schedule schedule = Schedule.DEFAULT;
+    private volatile Retention retention = Retention.NONE;
     private final Compaction compaction;
     private final Scrubber scrubber;
     private final Optional<Summarizer> summarizer;
@@ -72,6 +74,11 @@ public final class Housekeeping implements AutoCloseable {
     /// Goes by another schedule from now on.
     public void follow(Schedule changed) {
         schedule = changed;
+    }
+
+    /// Keeps so much deleted mail from now on; to be called before the first [#tick].
+    public void retain(Retention changed) {
+        retention = changed;
     }
 
     /// Lets due work be done, unless some is still under way.
@@ -160,11 +167,29 @@ public final class Housekeeping implements AutoCloseable {
             return;
         }
         expiredNanos = nowNanos;
+        for (Action.Purge purge : duePurges()) {
+            Action.Done _ = store.execute(CommandId.NONE, purge, EXPIRE_TIMEOUT);
+        }
         long elapsed = TimeUnit.NANOSECONDS.toMillis(nowNanos - epochNanos);
         for (int i = 0; i < EXPIRE_ENTRIES_MAX; i++) {
             if (!store.expire(epoch, elapsed, by.records, by.history, EXPIRE_ROWS_MAX, EXPIRE_TIMEOUT)) {
                 return;
             }
+        }
+    }
+
+    private List<Action.Purge> duePurges() {
+        boolean room = store.hasRoom();
+        Lock using = group.use();
+        try {
+            List<Action.Purge> due = (room ? retention : Retention.NONE)
+                    .due(group.index(), Meta.decode(group.index().get(Keys.META)).elapsedMillis);
+            if (!due.isEmpty() && (!room || retention.shortBytes() > 0)) {
+                StorageGroup.LOG.warn("Deleted mail in {} is purged early: a disk is nearly full.", group.folder());
+            }
+            return due;
+        } finally {
+            using.unlock();
         }
     }
 

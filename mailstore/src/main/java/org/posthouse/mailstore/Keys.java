@@ -19,6 +19,7 @@ import java.util.UUID;
 /// | `H` | body | its summary, opaque here, local ([Summaries]) |
 /// | `K` | mailbox, user | the user's access key for URLs into the mailbox (RFC 4467) |
 /// | `I` | identifier, 0, mailbox | nothing: the access control list grants it something |
+/// | `J` | user, 0 | [Deletion.Total] |
 /// | `L` | body, offset in it | [Rows.Place], local |
 /// | `M` | mailbox | [MailboxRow] |
 /// | `N` | user, 0, name | mailbox id |
@@ -29,6 +30,7 @@ import java.util.UUID;
 /// | `S` | session | its exactly-once records |
 /// | `T` | number | what waits to be delivered onward ([TransportQueue]) |
 /// | `U` | user | usage |
+/// | `V` | user, 0, inverted number in hex | [Deletion] |
 /// | `W` | table, 0, key | a text that a service keeps ([Memos]) |
 /// | `Y` | user, 0, name | a subscription |
 /// | `Z` | staged id | [Rows.StagedRow] |
@@ -43,6 +45,7 @@ final class Keys {
     static final byte SUMMARY = 'H';
     static final byte URL_KEY = 'K';
     static final byte GRANT = 'I';
+    static final byte DELETED_TOTAL = 'J';
     static final byte PLACE = 'L';
     static final byte MAILBOX = 'M';
     static final byte NAME = 'N';
@@ -53,6 +56,7 @@ final class Keys {
     static final byte SESSION = 'S';
     static final byte TRANSPORT = 'T';
     static final byte USER = 'U';
+    static final byte DELETION = 'V';
     static final byte MEMO = 'W';
     static final byte SUBSCRIPTION = 'Y';
     static final byte STAGED = 'Z';

@@ -40,6 +40,7 @@ final class KnownMailboxes {
                 switch (action) {
                     case Action.Create _,
                             Action.Delete _,
+                            Action.Undelete _,
                             Action.Import _,
                             Action.Rename _,
                             Action.Subscribe _,
@@ -55,6 +56,7 @@ final class KnownMailboxes {
                             Action.Note _,
                             Action.Remember _,
                             Action.Remove _,
+                            Action.Purge _,
                             Action.Append _,
                             Action.Replace _,
                             Action.StoreFlags _,

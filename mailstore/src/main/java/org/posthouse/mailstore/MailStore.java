@@ -97,7 +97,7 @@ public interface MailStore {
     /// @throws StoreException `HISTORY_GONE` if the expunge history no longer reaches back so far
     UidSet expunged(long mailboxId, long afterModSeq);
 
-    /// The row of one message; also of one expunged within the last hour (its row says so).
+    /// The row of one message; also of an expunged one (its row says so), for an hour at least.
     Optional<MessageRow> message(long mailboxId, long uid);
 
     /// The rows of those messages of a set that are there, in UID order.
@@ -156,6 +156,11 @@ public interface MailStore {
     ///
     /// @param max how many at most
     default List<Queued> queued(long afterNumber, int max) {
+        return List.of();
+    }
+
+    /// What a user can undelete, from a position on: the newest deletion first, and by UID within one.
+    default List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
         return List.of();
     }
 

@@ -111,7 +111,12 @@ final class MailboxActions {
         if (work.index.any(Keys.named(Keys.NAME, action.user(), name + "/"))) {
             throw new StoreException(Kind.HAS_CHILDREN, "the mailbox has others below it");
         }
-        bury(work, mailbox);
+        if (work.meta.level >= Meta.LEVEL_OF_UNDELETE) {
+            hide(work, mailbox);
+            DeletionActions.keep(work, mailbox);
+        } else {
+            bury(work, mailbox);
+        }
         Rows.UserRow user = work.user(action.user()).plus(-mailbox.messages, -mailbox.bytes);
         work.user(
                 action.user(),
@@ -121,10 +126,14 @@ final class MailboxActions {
 
     /// Rows and bodies stay for an hour: a body half sent to somebody can still be sent to its end.
     static void bury(Work work, MailboxRow mailbox) {
+        hide(work, mailbox);
+        work.queue(Expiry.DEAD_MAILBOX, idValue(mailbox.id));
+    }
+
+    private static void hide(Work work, MailboxRow mailbox) {
         mailbox.dead = true;
         AccessActions.withdraw(work, mailbox);
         work.rows.delete(Keys.named(Keys.NAME, mailbox.user, mailbox.name));
-        work.queue(Expiry.DEAD_MAILBOX, idValue(mailbox.id));
     }
 
     static Done rename(Work work, Action.Rename action) {

@@ -381,15 +381,15 @@ final class MessageActions {
     }
 
     static Expunged expunge(Work work, Action.Expunge action) {
-        return expunge(work, work.mailbox(action.mailboxId()), action.uids(), Flags.DELETED);
+        return expunge(work, work.mailbox(action.mailboxId()), action.uids(), Flags.DELETED, true);
     }
 
     static Expunged remove(Work work, Action.Remove action) {
-        return expunge(work, work.mailbox(action.mailboxId()), action.uids(), 0);
+        return expunge(work, work.mailbox(action.mailboxId()), action.uids(), 0, action.recoverable());
     }
 
     /// @param flags system flags that a message must have
-    private static Expunged expunge(Work work, MailboxRow mailbox, UidSet among, int flags) {
+    private static Expunged expunge(Work work, MailboxRow mailbox, UidSet among, int flags, boolean recoverable) {
         UidSet.Builder deleted = new UidSet.Builder();
         work.flags.forEach(mailbox.id, among, (page, at) -> {
             if ((page.flagWord(at).first() & flags) == flags) {
@@ -398,7 +398,11 @@ final class MessageActions {
             return false;
         });
         UidSet uids = deleted.build();
-        work.messages(mailbox.id, uids, (uid, key, value, row) -> work.expunge(mailbox, uid, key, value, row));
+        if (recoverable && work.meta.level >= Meta.LEVEL_OF_UNDELETE) {
+            DeletionActions.expunge(work, mailbox, uids);
+        } else {
+            work.messages(mailbox.id, uids, (uid, key, value, row) -> work.expunge(mailbox, uid, key, value, row));
+        }
         return new Expunged(uids.isEmpty() ? 0 : mailbox.highestModSeq, uids);
     }
 }

@@ -10,7 +10,7 @@ final class Meta {
     /// The same with [#level] at its end.
     static final int FORMAT_WITH_LEVEL = 4;
     /// The highest level that this release can apply by.
-    static final int LEVEL = 4;
+    static final int LEVEL = 5;
     /// From here on there is room for 250 keywords, those that no message has are free again, no mail is refused for
     /// one, names of mailboxes may have wildcards, and users begin with more than INBOX.
     static final int LEVEL_OF_KEYWORDS = 2;
@@ -22,6 +22,9 @@ final class Meta {
     static final int LEVEL_OF_MEMOS = 4;
     /// From this level on there is [Action.Remove].
     static final int LEVEL_OF_REMOVE = 4;
+
+    /// From this level on, what users delete becomes a [Deletion].
+    static final int LEVEL_OF_UNDELETE = 5;
 
     // local
     Position applied = Position.START;

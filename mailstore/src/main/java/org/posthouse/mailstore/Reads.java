@@ -448,6 +448,15 @@ final class Reads {
         }
     }
 
+    List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
+        Lock using = group.use();
+        try {
+            return DeletedRow.read(group.index(), user, fromDeletion, afterUid, max);
+        } finally {
+            using.unlock();
+        }
+    }
+
     List<Queued> queued(long after, int max) {
         List<Queued> found = new ArrayList<>();
         Lock using = group.use();

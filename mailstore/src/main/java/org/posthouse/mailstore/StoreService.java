@@ -292,6 +292,11 @@ public final class StoreService implements MailStore {
     }
 
     @Override
+    public List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
+        return reads.deleted(user, fromDeletion, afterUid, max);
+    }
+
+    @Override
     public Usage usage(String user) {
         return reads.usage(user);
     }
@@ -330,6 +335,7 @@ public final class StoreService implements MailStore {
         refuseIfFull(action);
         if ((action instanceof Action.Note && group.level() < Meta.LEVEL_OF_NOTES)
                 || (action instanceof Action.Remember && group.level() < Meta.LEVEL_OF_MEMOS)
+                || (action instanceof Action.Undelete && group.level() < Meta.LEVEL_OF_UNDELETE)
                 || (action instanceof Action.Remove && group.level() < Meta.LEVEL_OF_REMOVE)) {
             throw new StoreException(Kind.OVERLOADED, "some node has an earlier release, or had a moment ago");
         }
@@ -403,6 +409,7 @@ public final class StoreService implements MailStore {
                     Action.Import _,
                     Action.Replace _,
                     Action.Copy _,
+                    Action.Undelete _,
                     Action.Create _,
                     Action.Annotate _ -> space.require();
             case Action.StoreFlags _,
@@ -411,6 +418,7 @@ public final class StoreService implements MailStore {
                     Action.Note _,
                     Action.Remember _,
                     Action.Remove _,
+                    Action.Purge _,
                     Action.Move _,
                     Action.Expunge _,
                     Action.Delete _,

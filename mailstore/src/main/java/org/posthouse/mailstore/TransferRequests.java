@@ -19,6 +19,7 @@ public final class TransferRequests {
     static final int MESSAGES = 4;
     static final int BODIES = 5;
     static final int MEMOS = 6;
+    static final int DELETED = 20;
 
     /// An answer ends with the item that makes it longer.
     static final int PAGE_BYTES = 1 << 20;
@@ -64,6 +65,7 @@ public final class TransferRequests {
                             out::text);
                 case MESSAGES -> messages(store, in.number(), in.number(), out);
                 case BODIES -> bodies(store, in, out);
+                case DELETED -> DeletedMail.answer(store, in, out);
                 case MEMOS -> memos(store, in, out);
                 default -> throw new StoreException(StoreException.Kind.REFUSED, "the owner has an earlier release");
             }

@@ -105,6 +105,7 @@ final class UserActions {
             work.rows.delete(key);
             return true;
         });
+        DeletionActions.forget(work, user);
         work.dropUser(user);
     }
 }

@@ -206,7 +206,7 @@ public final class UserMail {
         return new ByteWriter().octet(kind);
     }
 
-    private ByteReader ask(ByteWriter written) throws IOException {
+    ByteReader ask(ByteWriter written) throws IOException {
         byte[] request = written.done();
         long begun = System.nanoTime();
         for (boolean again = false; true; again = true) {

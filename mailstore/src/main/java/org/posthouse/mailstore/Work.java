@@ -237,6 +237,20 @@ final class Work {
 
     /// Takes a message away: row and body stay for an hour, for sessions that still have it in view.
     void expunge(MailboxRow mailbox, long uid, byte[] key, byte[] value, Rows.Message row) {
+        hide(mailbox, uid, key, value, row);
+        expire(mailbox.id, uid, meta.elapsedMillis);
+    }
+
+    /// Lets a message expire that was hidden at that time.
+    void expire(long mailbox, long uid, long elapsedMillis) {
+        queueAt(
+                Expiry.GONE_MESSAGE,
+                elapsedMillis,
+                new ByteWriter(12).number(mailbox).number(uid).done());
+    }
+
+    /// Takes a message away; row and body stay until [#expire].
+    void hide(MailboxRow mailbox, long uid, byte[] key, byte[] value, Rows.Message row) {
         long modSeq = modSeq(mailbox);
         FlagPage page = flags.of(mailbox.id, uid);
         int at = page.indexOf(uid);
@@ -249,9 +263,6 @@ final class Work {
         rows.insert(
                 Keys.change(mailbox.id, modSeq, uid),
                 new ByteWriter(10).number(row.savedModSeq()).done());
-        queue(
-                Expiry.GONE_MESSAGE,
-                new ByteWriter(12).number(mailbox.id).number(uid).done());
         mailbox.count(flagWord, row.size(), -1);
         user(mailbox.user, user(mailbox.user).plus(-1, -row.size()));
         ViewChange change = viewChange(mailbox);

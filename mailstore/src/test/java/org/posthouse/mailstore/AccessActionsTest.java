@@ -223,6 +223,7 @@ final class AccessActionsTest {
         long box = at.create("box");
         annotate(box, USER, "/shared/comment", "ours");
         at.run(new Action.Delete(USER, "box"));
+        at.purge();
         long hour = Duration.ofHours(1).toMillis();
         for (long elapsed = 60_000; elapsed < 2 * hour; elapsed += 60_000) {
             boolean _ = at.store.expire(

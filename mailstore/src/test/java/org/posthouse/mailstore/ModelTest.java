@@ -109,6 +109,8 @@ final class ModelTest {
                     Action.Remember _,
                     Action.Remove _,
                     Action.Import _,
+                    Action.Undelete _,
+                    Action.Purge _,
                     Action.DropUser _,
                     Action.Restore _,
                     Action.HandOver _ -> "";

@@ -77,6 +77,11 @@ final class StoreFixture implements AutoCloseable {
                 .uid();
     }
 
+    /// Gives up all that could be undeleted.
+    void purge() {
+        Retention.NONE.due(group.index(), 0).forEach(this::run);
+    }
+
     Mailbox inbox() {
         return store.mailbox(USER, "inbox").orElseThrow();
     }

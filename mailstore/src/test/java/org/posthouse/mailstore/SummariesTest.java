@@ -133,6 +133,7 @@ final class SummariesTest {
         at.store(at.inbox().id(), UidSet.of(1), Change.ADD, "\\Deleted");
         at.run(new Action.Expunge(at.inbox().id(), UidSet.of(1)));
         assertThat(kept(body)).containsExactly(1);
+        at.purge();
         Epoch epoch = at.group.gate().epoch().orElseThrow();
         for (int minutes = 2; minutes <= 66; minutes += 2) {
             boolean _ = at.store.expire(

@@ -47,7 +47,7 @@ final class QuitCommand {
                 };
         UidSet going = atMost(LongStream.concat(deleted.stream(), expired.minus(deleted).stream()));
         if (!going.isEmpty()) {
-            session.execute(new Action.Remove(inbox, going));
+            session.execute(new Action.Remove(inbox, going, true));
         }
         UidSet read = atMost(retrieved.minus(going).stream());
         if (!read.isEmpty()) {
