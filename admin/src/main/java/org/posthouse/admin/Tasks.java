@@ -39,7 +39,7 @@ public final class Tasks implements LinkService {
     public static final String KIND = "tasks";
 
     static final int RUNNING_MAX = 16;
-    static final int KEPT_MAX = 200;
+    private static final int KEPT_MAX = 200;
     private static final int KEPT_BYTES_MAX = 8 << 20;
     private static final int RESULT_BYTES_MAX = 3 << 20;
     private static final int ARGUMENT_BYTES_MAX = 4096;

@@ -1,5 +1,8 @@
 package org.posthouse.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -11,7 +14,7 @@ import org.posthouse.support.Redaction;
 /// Takes commands and environment of outside programs out of evidence, whole: no pattern knows what is secret in them.
 /// What stands in their place is equal where they were, and allowed where they were, so that a coordinator's inputs are
 /// decided as before. It tells nothing else: it is made with a key that ends with this process.
-final class ProgramSecrets {
+public final class ProgramSecrets {
     private static final String ALLOWED = "REMOVED=";
     private static final String REFUSED = "\n"; // by all their formats
     private static final Pattern STAND_IN =
@@ -43,8 +46,28 @@ final class ProgramSecrets {
 
     /// A text without them, and without whatever else is secret.
     static String text(String text) {
-        return Redaction.text(QUOTED.matcher(text)
+        return Redaction.text(without(text));
+    }
+
+    /// A text without them.
+    public static String without(String text) {
+        return QUOTED.matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) + found.group(2) + value(found.group(1), found.group(3)) + found.group(4))));
+                        found.group(1) + found.group(2) + value(found.group(1), found.group(3)) + found.group(4)));
+    }
+
+    /// Takes them out of what a command has printed: resources, settings or events.
+    public static void removeFrom(JsonNode json) {
+        json.forEach(ProgramSecrets::removeFrom);
+        if (json instanceof ObjectNode object) {
+            String setting = object.path("name").asText().replaceFirst(".*/", "");
+            for (var field : object.properties()) {
+                String name = field.getKey().equals("value") ? setting : field.getKey();
+                if (field.getValue() instanceof TextNode text) {
+                    field.setValue(TextNode.valueOf(
+                            Programs.SHELL.contains(name) ? value(name, text.asText()) : without(text.asText())));
+                }
+            }
+        }
     }
 }

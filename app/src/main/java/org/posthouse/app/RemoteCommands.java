@@ -15,6 +15,7 @@ import org.posthouse.admin.DeniedException;
 import org.posthouse.admin.Operation;
 import org.posthouse.admin.Permission;
 import org.posthouse.admin.Problem;
+import org.posthouse.agent.ProgramSecrets;
 import picocli.CommandLine;
 import picocli.CommandLine.ExecutionException;
 import picocli.CommandLine.ParameterException;
@@ -62,7 +63,11 @@ final class RemoteCommands implements Commands {
                 password,
                 progress,
                 new AtomicLong(node.image().version()));
-        return ScopedValue.where(RemoteCall.CURRENT, call).call(() -> execute(call, arguments));
+        JsonNode result = ScopedValue.where(RemoteCall.CURRENT, call).call(() -> execute(call, arguments));
+        if (operation.permission() == Permission.VIEW_CLUSTER && !caller.may(Permission.MANAGE_CLUSTER)) {
+            ProgramSecrets.removeFrom(result);
+        }
+        return result;
     }
 
     private JsonNode execute(RemoteCall call, ObjectNode arguments) {

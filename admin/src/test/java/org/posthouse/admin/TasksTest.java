@@ -1,0 +1,130 @@
+package org.posthouse.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.posthouse.admin.Task.State;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkStream;
+import org.posthouse.wire.Opening;
+import org.posthouse.wire.PeerCertificate;
+
+class TasksTest {
+    private final Map<String, Tasks> live = new ConcurrentHashMap<>();
+    private final CompletableFuture<JsonNode> result = new CompletableFuture<>();
+    private final Tasks n1 = boot("n1");
+    private final Tasks n2 = boot("n2");
+    private volatile boolean slow;
+
+    private record Direct(String peer, Tasks tasks, boolean slow) implements Link {
+        @Override
+        public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
+                throws IOException {
+            if (slow) {
+                throw new SocketTimeoutException();
+            }
+            return tasks.call(this, head, request);
+        }
+
+        @Override
+        public PeerCertificate certificate() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public LinkStream open(Opening opening) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean notice(Opening head, byte[] message) {
+            return false;
+        }
+
+        @Override
+        public boolean up() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private Tasks boot(String name) {
+        live.put(name, new Tasks(name, () -> linksOf(name), InstantSource.system()));
+        return live.get(name);
+    }
+
+    private List<Link> linksOf(String name) {
+        return live.entrySet().stream()
+                .filter(other -> !other.getKey().equals(name))
+                .<Link>map(other -> new Direct("node:" + other.getKey(), other.getValue(), slow))
+                .toList();
+    }
+
+    private String start() {
+        return n1.start("move", JsonNodeFactory.instance.objectNode(), "ann", progress -> {
+                    progress.accept("half way");
+                    return result.join();
+                })
+                .id();
+    }
+
+    @AfterEach
+    void finish() {
+        result.complete(TextNode.valueOf("moved"));
+    }
+
+    @Test
+    void anyNodeShowsProgressAndKeepsTheResult() {
+        String id = start();
+        Tasks late = boot("n3");
+        Wait.until("progress", () -> late.find(id).orElseThrow().progress().equals(List.of("half way")));
+        assertThat(n2.all()).extracting(Task::state).containsExactly(State.RUNNING);
+        finish();
+        live.remove("n1");
+        Wait.until("the result", () -> n2.find(id).orElseThrow().state() == State.SUCCEEDED);
+        assertThat(n2.find(id).orElseThrow().result().asText()).isEqualTo("moved");
+    }
+
+    @Test
+    void aTaskIsInterruptedIfItsNodeIsGoneOrRestartedButNotIfItIsSlow() {
+        String id = start();
+        slow = true;
+        assertThat(n2.find(id).orElseThrow().state()).isEqualTo(State.RUNNING);
+        slow = false;
+        live.remove("n1");
+        assertThat(n2.find(id).orElseThrow().state()).isEqualTo(State.INTERRUPTED);
+        assertThat(boot("n1").find(id).orElseThrow().state()).isEqualTo(State.INTERRUPTED);
+        assertThat(n2.all()).extracting(Task::state).containsExactly(State.INTERRUPTED);
+    }
+
+    @Test
+    void tasksAreLimitedAndThoseThatFailMakeRoom() {
+        for (int i = 0; i < Tasks.RUNNING_MAX; i++) {
+            var _ = start();
+        }
+        assertThatThrownBy(this::start).hasMessageContaining("tasks are running");
+        result.completeExceptionally(new Problem(409, "no room"));
+        Wait.until("their end", () -> n2.all().stream().allMatch(task -> task.state() == State.FAILED));
+        String id = start();
+        Wait.until(
+                "its problem",
+                () -> n2.find(id).orElseThrow().result().path("detail").asText().equals("no room"));
+    }
+}
