@@ -1,2 +1,6 @@
-/// The HTTP API, and who may do what.
+/// The HTTP API, and who may do what. It runs on the nodes; front ends relay each request over a link.
+///
+/// A request passes [HttpServer], [Api] and [GuardedOperations], which checks it and runs a command of the command
+/// line inside the [Guard]. [Access] says who the caller is, and [Audit] records what they change. [Tasks] are kept in
+/// memory only.
 package org.posthouse.admin;

@@ -151,8 +151,8 @@ class TrustTest {
         join(
                 machine,
                 "front-end admit " + name,
-                "front-end join --host-name localhost --smtp-port 0 --imaps-port 0 --address " + HOST + " --imap-port "
-                        + (base + 143) + " --submission-port " + (base + 587));
+                "front-end join --host-name localhost --smtp-port 0 --imaps-port 0 --https-port 0 --address " + HOST
+                        + " --imap-port " + (base + 143) + " --submission-port " + (base + 587));
         FrontEnd started = FrontEndProcess.start(machine(machine).frontEnd());
         Wait.until(
                 name + " is heard",

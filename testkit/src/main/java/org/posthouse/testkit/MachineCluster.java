@@ -259,6 +259,8 @@ public final class MachineCluster extends RunningCluster {
                         Integer.toString(base + 143),
                         "--submission-port",
                         base == 0 ? "587" : "0",
+                        "--https-port",
+                        "0",
                         "--imaps-port",
                         "0"));
     }

@@ -83,7 +83,7 @@ public final class SampleCluster extends RunningCluster {
         List<Integer> offsets = new ArrayList<>(List.of(800, 801));
         int servers = Math.max(layout.frontEnds(), layout.virtualServers());
         for (int k = 0; k < servers; k++) {
-            for (int offset : new int[] {25, 110, 143, 587, 993, 995}) {
+            for (int offset : new int[] {25, 110, 143, 443, 587, 993, 995}) {
                 offsets.add(k * 1000 + offset);
             }
         }
