@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.posthouse.certificates.Schedule;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.AcmeCommand;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TextFile;
 import picocli.CommandLine.ArgGroup;
@@ -74,6 +76,11 @@ final class CertificateCommand extends OperatorCommand {
 
         @Option(names = "--keep-key", description = "Reuse the key at renewals even without a TLSA record.")
         private boolean keepKey;
+
+        @Option(
+                names = "--client-setup",
+                description = "Add autoconfig.DOMAIN and autodiscover.DOMAIN for every domain.")
+        private boolean clientSetup;
     }
 
     /// External account binding.
@@ -109,9 +116,23 @@ final class CertificateCommand extends OperatorCommand {
         Installation installation = dir.open();
         try (ClusterControl control = ClusterControl.open(installation)) {
             Acme.Server server = server(control, wanted, installation.trial().isPresent());
-            var request = new Acme.Request(names, server, wanted.dns, wanted.dnsWait, wanted.keepKey);
+            var request = new Acme.Request(
+                    wanted.clientSetup ? withSetupNames(names, control.image()) : names,
+                    server,
+                    wanted.dns,
+                    wanted.dnsWait,
+                    wanted.keepKey);
             return order(control, new AcmeCommand.RequestCertificate(request), json, wait);
         }
+    }
+
+    /// Authorities refuse a name that a wildcard of the same order covers.
+    private static List<String> withSetupNames(List<String> names, ClusterImage image) {
+        Stream<String> more = image.directory().domains().keySet().stream()
+                .map(HostNames::ascii)
+                .filter(domain -> !names.contains("*." + domain))
+                .flatMap(domain -> ZoneRecords.setupNames(domain).stream());
+        return Stream.concat(names.stream(), more).distinct().toList();
     }
 
     /// What is not given stays as it is, as long as the server does.

@@ -11,6 +11,7 @@ import org.posthouse.agent.StatusReport;
 import org.posthouse.app.SendingAddresses.Source;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
+import org.posthouse.cluster.MailProperty;
 import org.posthouse.cluster.OutgoingMail;
 import org.posthouse.dns.OwnNetwork;
 
@@ -21,12 +22,14 @@ import org.posthouse.dns.OwnNetwork;
 /// @param smartHosts those that bring mail to the world
 /// @param ports of the front ends, by service
 /// @param chains the certificates that other servers are shown, each chain with the server's own first
+/// @param clientHost the name for mail programs, if one is set
 record MailSite(
         Map<String, Set<String>> hosts,
         List<Source> sources,
         List<String> smartHosts,
         Map<String, Integer> ports,
-        List<List<X509Certificate>> chains) {
+        List<List<X509Certificate>> chains,
+        Optional<String> clientHost) {
 
     /// @param host a name for all front ends, in place of those that they greet with
     static MailSite of(
@@ -50,7 +53,18 @@ record MailSite(
         if (hosts.isEmpty()) {
             hosts.put(host.orElse("mail." + domain), shared);
         }
-        return new MailSite(hosts, sources(image, status), smartHosts(image), ports, chains);
+        return new MailSite(
+                hosts,
+                sources(image, status),
+                smartHosts(image),
+                ports,
+                chains,
+                Optional.of(image.settings().value(MailProperty.CLIENT_HOST)).filter(name -> !name.isEmpty()));
+    }
+
+    /// What mail programs connect to.
+    List<String> clientHosts() {
+        return clientHost.map(List::of).orElse(List.copyOf(hosts.keySet()));
     }
 
     static List<Source> sources(ClusterImage image, StatusReport status) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import org.posthouse.admin.Api;
+import org.posthouse.admin.ClientSettings;
+import org.posthouse.admin.ClientSetup;
 import org.posthouse.admin.Guard;
 import org.posthouse.admin.GuardedOperations;
 import org.posthouse.admin.HttpServer;
@@ -52,7 +54,9 @@ final class NodeHttp implements LinkService {
         if (server == null) {
             Guard guard = Guard.CLOSED;
             Operations operations = new GuardedOperations(new RemoteCommands(node), guard, tasks);
-            server = new HttpServer(List.of(new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE)));
+            server = new HttpServer(List.of(
+                    new ClientSetup(address -> ClientSettings.of(node.image(), node.status(), address)),
+                    new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE)));
         }
         return server;
     }

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.posthouse.agent.FrontEndExit;
 import org.posthouse.agent.NodeAgent;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Outsider;
@@ -110,7 +111,7 @@ final class Readings {
         List<Reading> all = new ArrayList<>(Reading.gather(others, DEADLINE));
         all.add(own());
         all.sort(Comparator.comparing(Reading::process));
-        return new Activity(all, expectedFrontEnds());
+        return new Activity(all, expectedFrontEnds(), BackupStatus.of(agent.image()));
     }
 
     private List<String> expectedFrontEnds() {

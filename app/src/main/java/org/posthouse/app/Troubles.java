@@ -46,7 +46,7 @@ final class Troubles {
         troubles.disks();
         troubles.nodes();
         troubles.frontEnds();
-        troubles.all.addAll(Activity.in(status).troubles());
+        troubles.all.addAll(Activity.in(status).troubles(now));
         troubles.providers();
         troubles.certificates();
         troubles.all.addAll(CertificateReport.in(status).troubles(now));
@@ -332,7 +332,8 @@ final class Troubles {
                 "Front end " + name + " is down",
                 since,
                 "Its clients were cut; they reach the others, where they know or are led to them.",
-                "Start it: 'posthouse front-end run' on its machine; its log says why it ended."));
+                "Start it: 'posthouse front-end run' on its machine; its log says why it ended."
+                        + (since > 0 ? "" : " If it is gone for good: 'posthouse front-end evict " + name + "'.")));
     }
 
     private void certificates() {

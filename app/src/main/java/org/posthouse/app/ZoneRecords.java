@@ -19,9 +19,10 @@ import org.posthouse.mailauth.DomainNames;
 /// @param keys DKIM records by selector
 record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
     /// What mail programs look for (RFC 6186, RFC 8314 section 5.1).
-    static final List<String> SERVICES = List.of("imaps", "imap", "submissions", "submission");
+    static final List<String> SERVICES = List.of("imaps", "imap", "submissions", "submission", "pop3s", "pop3");
 
     private static final int STRING_MAX = 255;
+    private static final int HTTPS_PORT = 443;
 
     /// One record.
     ///
@@ -55,7 +56,8 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
         Section reports = new Section(
                 List.of("Optional, TLS-RPT: senders report when TLS to you fails."),
                 List.of(new Entry("_smtp._tls." + domain, "TXT", "v=TLSRPTv1; rua=mailto:postmaster@" + domain)));
-        return List.of(exchanges(), senders(), dkim(domain, keys), dmarc, services(), reports, sts(), dane());
+        return List.of(
+                exchanges(), senders(), dkim(domain, keys), dmarc, services(), clientSetup(), reports, sts(), dane());
     }
 
     List<Entry> entries() {
@@ -140,9 +142,9 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
         List<Entry> entries = new ArrayList<>();
         for (String service : SERVICES) {
             if (site.ports().containsKey(service)) {
-                String priority = service.endsWith("s") ? "0" : "10"; // TLS from the first byte is preferred
-                site.hosts()
-                        .keySet()
+                // IMAP and TLS from the first byte are preferred (RFC 6186 section 3.4).
+                int priority = (service.startsWith("pop3") ? 20 : 0) + (service.endsWith("s") ? 0 : 10);
+                site.clientHosts()
                         .forEach(host -> entries.add(new Entry(
                                 "_" + service + "._tcp." + domain,
                                 "SRV",
@@ -150,6 +152,27 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
             }
         }
         return new Section(List.of("Optional, SRV: mail programs find the front ends by themselves."), entries);
+    }
+
+    /// Where Thunderbird and Outlook ask for the settings of a domain's addresses.
+    static List<String> setupNames(String domain) {
+        return List.of("autoconfig." + domain, "autodiscover." + domain);
+    }
+
+    private Section clientSetup() {
+        if (site.ports().getOrDefault("https", 0) != HTTPS_PORT) {
+            return new Section(
+                    List.of("Thunderbird and Outlook can set themselves up once a front end has port 443."), List.of());
+        }
+        String host = site.clientHosts().getFirst() + ".";
+        List<Entry> entries = new ArrayList<>();
+        setupNames(domain).forEach(name -> entries.add(new Entry(name, "CNAME", host)));
+        entries.add(new Entry("_autodiscover._tcp." + domain, "SRV", "0 1 " + HTTPS_PORT + " " + host));
+        return new Section(
+                List.of(
+                        "Optional: Thunderbird and Outlook set themselves up.",
+                        "The certificate needs these names too: 'certificate request --client-setup'."),
+                entries);
     }
 
     private Section sts() {

@@ -59,8 +59,9 @@ class DnsReportTest {
                 Map.of(HOST, Set.of(address)),
                 List.of(new Source(address, HOST, "f1")),
                 List.of(),
-                Map.of("imaps", 993),
-                List.of(chain));
+                Map.of("imaps", 993, "https", 443),
+                List.of(chain),
+                Optional.empty());
     }
 
     private static List<String> printed(String address) {
@@ -98,6 +99,8 @@ class DnsReportTest {
     void whatIsPrinted() {
         assertThat(printed(ADDRESS))
                 .contains(
+                        "autoconfig.example.org. CNAME " + HOST + ".",
+                        "_autodiscover._tcp.example.org. SRV 0 1 443 " + HOST + ".",
                         "example.org. MX 10 mail.example.org.",
                         "mail.example.org. A 11.0.0.1",
                         "example.org. TXT \"v=spf1 mx ip4:11.0.0.1 ~all\"",

@@ -29,6 +29,7 @@ record ManualCommands(SampleCluster cluster, Path scratch) {
     private static final Pattern NOT_RUN = Pattern.compile(String.join(
             "|",
             // They would contact other servers.
+            "alert test",
             "domain dns .*--check|domain rotate|connector test|user import-uidls|settings set name-servers",
             // They need real machines, or follow a command that does.
             "setup|\\S+ (admit|join|run)|operator evict|cluster operator|cluster recover($| --yes)",

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.posthouse.cluster.BackupStatus;
+import org.posthouse.cluster.ClusterImage;
 
 /// What monitoring adds to a status, as its field `activity`.
 ///
 /// @param processes those that answered
 /// @param frontEnds all that should run, also those that have long been silent
-public record Activity(List<Reading> processes, List<String> frontEnds) {
+public record Activity(List<Reading> processes, List<String> frontEnds, BackupStatus backup) {
     public static final String FIELD = "activity";
 
     /// A few late messages are normal: some domain is always down.
@@ -20,7 +22,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds) {
     public static Activity in(JsonNode status) {
         return status.hasNonNull(FIELD)
                 ? Json.MAPPER.convertValue(status.get(FIELD), Activity.class)
-                : new Activity(List.of(), List.of());
+                : new Activity(List.of(), List.of(), BackupStatus.of(ClusterImage.EMPTY));
     }
 
     /// By name, and each once, though two nodes may claim one during a failover.
@@ -36,8 +38,8 @@ public record Activity(List<Reading> processes, List<String> frontEnds) {
         return frontEnds.stream().filter(name -> !listed.contains(name)).toList();
     }
 
-    /// Those of queues and quarantines.
-    public List<Trouble> troubles() {
+    /// Those of queues, quarantines and backups.
+    public List<Trouble> troubles(long now) {
         List<Trouble> all = new ArrayList<>();
         servers().forEach((name, server) -> {
             if (server.quarantine().full()) {
@@ -68,6 +70,19 @@ public record Activity(List<Reading> processes, List<String> frontEnds) {
                         "See 'posthouse queue list', then release or delete it."));
             }
         });
+        for (BackupStatus.Problem problem : backup.problems(now)) {
+            all.add(new Trouble(
+                    problem.id(),
+                    Trouble.Severity.WARNING,
+                    problem.what(),
+                    problem.since(),
+                    sentence(problem.means()),
+                    sentence(problem.remedy())));
+        }
         return all;
+    }
+
+    private static String sentence(String words) {
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1) + ".";
     }
 }

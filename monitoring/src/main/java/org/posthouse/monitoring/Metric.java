@@ -44,6 +44,8 @@ enum Metric {
     QUARANTINE_BYTES("Size of the messages in quarantine.", "server"),
     QUARANTINE_LIMIT_BYTES("Size at which the quarantine is full.", "server"),
     QUARANTINE_FULL("Whether mail that is to be quarantined is deferred.", "server"),
+    BACKUP_LAST_SUCCESS_TIMESTAMP_SECONDS("When a backup last succeeded; 0 if none has."),
+    BACKUP_LAST_DRILL_TIMESTAMP_SECONDS("When a restore drill last succeeded; 0 if none has."),
     CLUSTER_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("When the certificate for links in the cluster expires.", "process"),
     TLS_HANDSHAKE_SUCCESS("Whether the last TLS handshake with the port succeeded.", "owner", "service", "port"),
     TLS_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS(

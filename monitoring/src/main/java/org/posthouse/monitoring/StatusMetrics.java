@@ -27,6 +27,10 @@ public final class StatusMetrics {
         status.path("engines").forEach(metrics::engine);
         activity.processes().forEach(metrics::process);
         activity.servers().forEach(metrics::load);
+        metrics.out.put(
+                Metric.BACKUP_LAST_SUCCESS_TIMESTAMP_SECONDS, activity.backup().lastBackup() / 1000);
+        metrics.out.put(
+                Metric.BACKUP_LAST_DRILL_TIMESTAMP_SECONDS, activity.backup().lastDrill() / 1000);
         metrics.certificates(status.path("certificates"));
         return metrics.out.scrape(accept);
     }

@@ -22,6 +22,7 @@ import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirect;
 import org.posthouse.directory.Redirects;
+import org.posthouse.mail.Downgrade;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
 import org.posthouse.mailstore.Action;
@@ -44,7 +45,7 @@ public record DirectMail(
         Dialer dialer,
         Function<String, List<DkimKey>> keys) {
     private static final int SERVERS_MAX = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     /// The users and outside addresses behind an address, through aliases, forwards and lists.
     ///
@@ -80,6 +81,7 @@ public record DirectMail(
                 content.writeTo(signer);
                 return signer.signature(Instant.now().getEpochSecond());
             });
+            var _ = signed.form(Downgrade.Target.UTF8); // A domain's first keys are not made while a server waits.
             toServer(
                     helo,
                     recipient,
@@ -126,7 +128,8 @@ public record DirectMail(
     }
 
     private Told transfer(String helo, Connections.Place place, String recipient, OutgoingMessage message) {
-        try (SocketDeadline deadline = new SocketDeadline(PATIENCE)) {
+        SocketDeadline deadline = new SocketDeadline(PATIENCE);
+        try (deadline) {
             Conversation server = Probe.open(dialer, place, helo, deadline);
             Answer answer = new Transfer(server, message, _ -> {})
                     .run(List.of(recipient))
@@ -134,7 +137,7 @@ public record DirectMail(
             server.quit();
             return new Told(answer, place.host());
         } catch (IOException e) {
-            return Told.here(451, "4.4.1", place.host() + ": " + e.getMessage());
+            return Told.here(451, "4.4.1", place.host() + ": " + (deadline.passed() ? "timed out" : e.getMessage()));
         }
     }
 }

@@ -1,0 +1,128 @@
+package org.posthouse.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.posthouse.directory.Addresses;
+
+/// [ClientSettings] in the formats of Thunderbird, Outlook and Apple.
+///
+/// @param address canonical
+record ClientDocuments(ClientSettings settings, String address) {
+    private static final String PROLOG = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+
+    /// OAuth2 is not offered: Thunderbird cannot use it with a provider that it does not know.
+    String autoconfig() {
+        String domain = xml(Addresses.asciiDomain(address));
+        String servers = settings.servers().stream().map(this::autoconfigServer).collect(Collectors.joining());
+        return PROLOG + """
+                <clientConfig version="1.1">
+                  <emailProvider id="%1$s">
+                    <domain>%1$s</domain>
+                    <displayName>%1$s</displayName>
+                    <displayShortName>%1$s</displayShortName>
+                %2$s  </emailProvider>
+                </clientConfig>
+                """.formatted(domain, servers.indent(4));
+    }
+
+    private String autoconfigServer(ClientSettings.Server server) {
+        return """
+                <%1$sServer type="%2$s">
+                  <hostname>%3$s</hostname>
+                  <port>%4$s</port>
+                  <socketType>%5$s</socketType>
+                  <username>%%EMAILADDRESS%%</username>
+                  <authentication>password-cleartext</authentication>
+                </%1$sServer>
+                """.formatted(
+                        server.protocol().equals("SMTP") ? "outgoing" : "incoming",
+                        server.protocol().toLowerCase(Locale.ROOT),
+                        xml(settings.host()),
+                        server.port(),
+                        server.implicitTls() ? "SSL" : "STARTTLS");
+    }
+
+    /// MS-OXDSCLI.
+    String autodiscover() {
+        return PROLOG + """
+                <Autodiscover xmlns="http://schemas.microsoft.com/exchange/autodiscover/responseschema/2006">
+                  <Response xmlns="http://schemas.microsoft.com/exchange/autodiscover/outlook/responseschema/2006a">
+                    <Account>
+                      <AccountType>email</AccountType>
+                      <Action>settings</Action>
+                %s    </Account>
+                  </Response>
+                </Autodiscover>
+                """.formatted((autodiscoverServer("IMAP") + autodiscoverServer("SMTP")).indent(6));
+    }
+
+    /// Outlook calls STARTTLS "TLS".
+    private String autodiscoverServer(String protocol) {
+        ClientSettings.Server server = best(protocol);
+        return """
+                <Protocol>
+                  <Type>%s</Type>
+                  <Server>%s</Server>
+                  <Port>%s</Port>
+                  <LoginName>%s</LoginName>
+                  <DomainRequired>off</DomainRequired>
+                  <SPA>off</SPA>
+                  <SSL>on</SSL>
+                  <Encryption>%s</Encryption>
+                  <AuthRequired>on</AuthRequired>
+                </Protocol>
+                """.formatted(
+                protocol, xml(settings.host()), server.port(), xml(address), server.implicitTls() ? "SSL" : "TLS");
+    }
+
+    /// An unsigned profile. The device asks for the password.
+    String mobileconfig() {
+        String account =
+                payload("com.apple.mail.managed") + appleServer("Incoming", "IMAP") + appleServer("Outgoing", "SMTP");
+        return PROLOG + """
+                <plist version="1.0"><dict>
+                %1$s<key>PayloadContent</key><array><dict>
+                  <key>EmailAccountType</key><string>EmailTypeIMAP</string>
+                  <key>EmailAccountDescription</key><string>%2$s</string>
+                  <key>EmailAddress</key><string>%2$s</string>
+                  <key>OutgoingPasswordSameAsIncomingPassword</key><true/>
+                %3$s</dict></array>
+                </dict></plist>
+                """.formatted(payload("Configuration"), xml(address), account.indent(2));
+    }
+
+    /// The same address gives the same identifier, so a new profile replaces the old one.
+    private String payload(String type) {
+        return """
+                <key>PayloadType</key><string>%1$s</string>
+                <key>PayloadVersion</key><integer>1</integer>
+                <key>PayloadIdentifier</key><string>org.posthouse.%2$s</string>
+                <key>PayloadUUID</key><string>%2$s</string>
+                <key>PayloadDisplayName</key><string>%3$s</string>
+                """.formatted(type, UUID.nameUUIDFromBytes((type + address).getBytes(UTF_8)), xml(address));
+    }
+
+    private String appleServer(String direction, String protocol) {
+        return """
+                <key>%1$sMailServerHostName</key><string>%2$s</string>
+                <key>%1$sMailServerPortNumber</key><integer>%3$s</integer>
+                <key>%1$sMailServerUseSSL</key><true/>
+                <key>%1$sMailServerAuthentication</key><string>EmailAuthPassword</string>
+                <key>%1$sMailServerUsername</key><string>%4$s</string>
+                """.formatted(direction, xml(settings.host()), best(protocol).port(), xml(address));
+    }
+
+    private ClientSettings.Server best(String protocol) {
+        return settings.best(protocol).orElseThrow(() -> new Problem(503, "no front end offers " + protocol));
+    }
+
+    private static String xml(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+}

@@ -1,0 +1,60 @@
+package org.posthouse.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailProperty;
+import org.posthouse.directory.Addresses;
+
+/// What a mail program needs to know. The user name is the address, and it logs in with a password.
+///
+/// @param servers the best first: IMAP before POP3, and TLS from the first byte before STARTTLS (RFC 8314)
+public record ClientSettings(String host, List<Server> servers) {
+    private static final List<String> SERVICES = List.of("imaps", "imap", "pop3s", "pop3", "submissions", "submission");
+
+    /// @param protocol `IMAP`, `POP3` or `SMTP`
+    /// @param implicitTls false for STARTTLS
+    public record Server(String protocol, int port, boolean implicitTls) {}
+
+    /// Only the domain of the address counts, so nothing here tells whether it exists.
+    ///
+    /// @param status see [ClusterView#status]
+    public static ClientSettings of(ClusterImage image, JsonNode status, String address) {
+        JsonNode frontEnds = status.path("frontEnds");
+        String domain = Addresses.asciiDomain(address);
+        Stream<String> usual = image.directory().domains().keySet().stream()
+                .map(Addresses::asciiDomain)
+                .sorted(Comparator.comparing(own -> !own.equals(domain)))
+                .map(own -> "mail." + own);
+        String set = image.settings().value(MailProperty.CLIENT_HOST);
+        String host = !set.isEmpty()
+                ? set
+                : Stream.concat(frontEnds.findValuesAsText("helo").stream().filter(name -> name.contains(".")), usual)
+                        .findFirst()
+                        .orElse("localhost");
+        return new ClientSettings(
+                host,
+                SERVICES.stream()
+                        .flatMap(service -> frontEnds.findValues(service).stream()
+                                .limit(1)
+                                .map(port -> new Server(protocol(service), port.asInt(), service.endsWith("s"))))
+                        .toList());
+    }
+
+    private static String protocol(String service) {
+        return service.startsWith("submission")
+                ? "SMTP"
+                : service.substring(0, 4).toUpperCase(Locale.ROOT);
+    }
+
+    /// The one to use for a protocol, if it is offered.
+    public Optional<Server> best(String protocol) {
+        return servers.stream()
+                .filter(server -> server.protocol().equals(protocol))
+                .findFirst();
+    }
+}

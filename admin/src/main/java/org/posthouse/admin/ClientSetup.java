@@ -1,0 +1,91 @@
+package org.posthouse.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.helidon.webserver.http.HttpRules;
+import io.helidon.webserver.http.HttpService;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.function.Function;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.posthouse.directory.Addresses;
+import org.posthouse.wire.TextFile;
+
+/// Tells mail programs their settings, without sign-in. It never looks an address up.
+///
+/// @param settings for an address
+public record ClientSetup(Function<String, ClientSettings> settings) implements HttpService {
+    /// Of Apple's profile; takes the parameter `emailaddress`.
+    public static final String MOBILECONFIG = "/mail.mobileconfig";
+
+    private static final String PARAMETER = "emailaddress";
+    private static final String XML = "text/xml; charset=utf-8";
+    private static final int REQUEST_BYTES_MAX = 8192;
+
+    @Override
+    public void routing(HttpRules rules) {
+        rules.get("/mail/config-v1.1.xml", this::autoconfig)
+                .get("/.well-known/autoconfig/mail/config-v1.1.xml", this::autoconfig)
+                .post("/{folder:(?i)autodiscover}/{file:(?i)autodiscover[.]xml}", this::autodiscover)
+                .get(MOBILECONFIG, this::mobileconfig);
+    }
+
+    /// Clients may keep the address to themselves; then the host that they ask names the domain.
+    private void autoconfig(ServerRequest request, ServerResponse response) {
+        String address = request.query().first(PARAMETER).orElse("");
+        String domain = request.requestedUri().host().replaceFirst("(?i)^autoconfig\\.", "");
+        send(
+                response,
+                XML,
+                documents(address.isEmpty() ? "user@" + domain : address).autoconfig());
+    }
+
+    private void autodiscover(ServerRequest request, ServerResponse response) throws IOException {
+        byte[] body = request.content().hasEntity()
+                ? request.content().inputStream().readNBytes(REQUEST_BYTES_MAX)
+                : new byte[0];
+        if (element(body, "AcceptableResponseSchema").contains("mobilesync")) {
+            throw new Problem(404, "there is no ActiveSync here; set the account up as IMAP");
+        }
+        send(response, XML, documents(element(body, "EMailAddress")).autodiscover());
+    }
+
+    private void mobileconfig(ServerRequest request, ServerResponse response) {
+        String profile = documents(request.query().first(PARAMETER).orElse("")).mobileconfig();
+        response.header("Content-Disposition", "attachment; filename=\"mail.mobileconfig\"");
+        send(response, "application/x-apple-aspen-config", profile);
+    }
+
+    private ClientDocuments documents(String given) {
+        String address = Addresses.canonical(given.strip().replace(' ', '+'))
+                .orElseThrow(() -> new Problem(400, "a mail address is needed, such as ann@example.org"));
+        return new ClientDocuments(settings.apply(address), address);
+    }
+
+    /// The text of the first one of that name, or `""`.
+    private static String element(byte[] xml, String name) {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        try {
+            XMLStreamReader reader =
+                    factory.createXMLStreamReader(new StringReader(new String(TextFile.utf8(xml), UTF_8).strip()));
+            while (reader.hasNext()) {
+                if (reader.next() == XMLStreamReader.START_ELEMENT
+                        && reader.getLocalName().equalsIgnoreCase(name)) {
+                    return reader.getElementText();
+                }
+            }
+            return "";
+        } catch (XMLStreamException _) {
+            throw new Problem(400, "the request is not XML of at most " + REQUEST_BYTES_MAX + " bytes");
+        }
+    }
+
+    private static void send(ServerResponse response, String type, String document) {
+        response.header("Content-Type", type).send(document.getBytes(UTF_8));
+    }
+}
