@@ -1,5 +1,7 @@
 package org.posthouse.app;
 
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
@@ -44,6 +46,7 @@ public final class Main implements Runnable {
             ResourceTypeCommand.class,
             UserCommand.class,
             ImportCommand.class,
+            ExportCommand.class,
             AliasCommand.class,
             ForwardCommand.class,
             ListCommand.class,
@@ -80,6 +83,10 @@ public final class Main implements Runnable {
         // Without a command there is nothing to do but to say which there are.
         String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
         CommandLine line = commandLineFor(given[0]);
+        if (System.out.charset().equals(StandardCharsets.US_ASCII)) {
+            // Without a locale, as under cron, CSV and JSON would lose their other characters.
+            line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+        }
         int status = line.execute(given);
         for (ParseResult parsed = line.getParseResult(); parsed != null; parsed = parsed.subcommand()) {
             for (CommandSpec mixin : parsed.commandSpec().mixins().values()) {

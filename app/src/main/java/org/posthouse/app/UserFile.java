@@ -54,6 +54,9 @@ final class UserFile {
     }
 
     static Table parse(String text) {
+        if (text.isBlank()) {
+            throw new IllegalArgumentException("the file is empty");
+        }
         if (text.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
                     "this is no text; save a spreadsheet as CSV, and give Postfix's table, not its .db");

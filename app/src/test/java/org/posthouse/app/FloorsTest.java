@@ -74,7 +74,9 @@ public class FloorsTest {
             Map.entry("org.apache.commons", List.of("directory", "scan", "migration")),
             Map.entry("io.helidon", List.of("admin", "console")),
             Map.entry("gg.jte", List.of("console")),
-            Map.entry("org.tukaani", List.of("scan")),
+            Map.entry("com.pff", List.of("migration")),
+            Map.entry("io.airlift", List.of("migration")),
+            Map.entry("org.tukaani", List.of("scan", "migration")),
             Map.entry("org.xbill", List.of("dns")),
             Map.entry("picocli", List.of("app")));
 

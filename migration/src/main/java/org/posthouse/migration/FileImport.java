@@ -1,0 +1,130 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.mail.Flags;
+import org.posthouse.mail.MailboxNames;
+import org.posthouse.mailstore.Action.ImportFolder;
+import org.posthouse.mailstore.Action.Stamp;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.FileReport.Remark;
+
+/// Imports the mail of a file or a tree of files into one account.
+public final class FileImport {
+    private static final int REMARKS_MAX = 10_000;
+    private static final int PROGRESS_EVERY = 5_000;
+
+    /// @param into the folder below which all goes; `""` for none
+    /// @param again whether mail comes back that was imported before and is no longer in its folder
+    /// @param keepUids whether unused folders take a Maildir's UIDVALIDITY and UIDs
+    /// @param mtime whether single messages are dated by their files, whatever names and headers say
+    public record Options(String into, boolean dryRun, boolean again, boolean keepUids, boolean mtime) {}
+
+    private FileImport() {}
+
+    /// @throws IOException if there is no such path, or the store fails; what cannot be read is in the report
+    public static FileReport run(Path path, UserMail mail, Options options, Consumer<String> progress)
+            throws IOException {
+        if (!Files.exists(path)) {
+            throw new IOException(path + ": no such file or folder, or no permission to see it");
+        }
+        Run run = new Run(mail, options, progress);
+        try {
+            MailFiles.read(path, options, run);
+            run.finishFolder();
+        } catch (MailSink.StoreFailure e) {
+            throw new IOException("the import stopped; the same command goes on from there: " + e.getMessage(), e);
+        }
+        if (run.done.isEmpty() && run.skipped.isEmpty()) {
+            run.skipped(path.toString(), "no mail was found");
+        }
+        return FileReport.of(run.done, run.skipped, run.notes);
+    }
+
+    private static final class Run implements MailSink {
+        private final UserMail mail;
+        private final Options options;
+        private final Consumer<String> progress;
+        private final Map<String, UserMail.Folder> before = new HashMap<>();
+        private final List<FileReport.Folder> done = new ArrayList<>();
+        private final List<Remark> skipped = new ArrayList<>();
+        private final List<Remark> notes = new ArrayList<>();
+        private FileImportFolder current;
+        private long read;
+
+        Run(UserMail mail, Options options, Consumer<String> progress) throws IOException {
+            this.mail = mail;
+            this.options = options;
+            this.progress = progress;
+            mail.folders().forEach(folder -> before.put(folder.name(), folder));
+        }
+
+        @Override
+        public void folder(List<String> levels, boolean subscribed, long uidValidity, long uidNext) throws IOException {
+            finishFolder();
+            String joined = Stream.concat(
+                            Stream.of(options.into().split("/")).filter(level -> !level.isEmpty()), levels.stream())
+                    .map(level -> level.replaceAll("^$|[/\\p{Cc}\\p{Zl}\\p{Zp}]", "_"))
+                    .collect(Collectors.joining("/"));
+            String name = joined.isEmpty() ? MailboxNames.INBOX : MailboxNames.canonical(joined);
+            if (!MailboxNames.fits(name)) {
+                throw new IOException("the folder's name is too long, or has too many levels");
+            }
+            ImportFolder source = ImportFolder.named(name).uids(uidValidity, uidNext);
+            try {
+                current = new FileImportFolder(
+                        mail, subscribed ? source.subscribe() : source, Optional.ofNullable(before.get(name)), options);
+            } catch (IOException e) {
+                throw new StoreFailure(e);
+            }
+        }
+
+        @Override
+        public void message(long uid, Flags flags, Stamp date, SpooledMessage message) {
+            try {
+                current.add(uid, flags, date, message);
+            } catch (IOException e) {
+                throw new StoreFailure(e);
+            }
+            if (++read % PROGRESS_EVERY == 0) {
+                progress.accept(read + " messages read ...");
+            }
+        }
+
+        void finishFolder() {
+            try {
+                if (current != null) {
+                    done.add(current.finish(this));
+                    current = null;
+                }
+            } catch (IOException e) {
+                throw new StoreFailure(e);
+            }
+        }
+
+        @Override
+        public void skipped(String where, String why) {
+            remark(skipped, where, why);
+        }
+
+        @Override
+        public void note(String where, String text) {
+            remark(notes, where, text);
+        }
+
+        private static void remark(List<Remark> all, String where, String text) {
+            if (all.size() <= REMARKS_MAX) {
+                all.add(new Remark(where, all.size() < REMARKS_MAX ? text : "and more, too many to name"));
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+/// What a file is, by its first bytes.
+
+enum FileKind {
+    MBOX,
+    MESSAGE,
+    PST,
+    ZIP,
+    /// Indexes and settings of mail programs.
+    HOUSEKEEPING;
+
+    private static final int HEAD_BYTES = 32 << 10;
+    private static final Pattern MAIL_FIELD =
+            Pattern.compile("(?im)^(from|to|date|subject|received|message-id|return-path|mime-version) ?:");
+    private static final Pattern HOUSEKEEPING_NAME =
+            Pattern.compile("(?i)\\.?dovecot[-.].*|\\.?subscriptions|maildir(folder|size)|courier(imap|pop3).*"
+                    + "|.*\\.(msf|lock)|(msgFilterRules|popstate)\\.dat|(filter|junk)log\\.html"
+                    + "|table_of_contents|Info\\.plist"
+                    + "|\\.(DS_Store|_.*|uidvalidity|mbsyncstate.*|mh_sequences)|Thumbs\\.db|desktop\\.ini");
+
+    /// @throws IOException if it is none of these
+    static FileKind of(Path file) throws IOException {
+        String name = FileNames.of(file);
+        String head;
+        try (OctetLines in = PackedFile.open(file)) {
+            in.skipPreamble();
+            head = in.peek(0, HEAD_BYTES);
+        }
+        if (head.startsWith("!BDN")) {
+            return PST;
+        }
+        if (head.startsWith("PK\3\4")) {
+            return ZIP;
+        }
+        boolean text = head.contains("\n");
+        if (text
+                && head.startsWith(FromLine.START)
+                && MboxReader.FIELD
+                        .matcher(head.substring(head.indexOf('\n') + 1))
+                        .lookingAt()) {
+            return eml(name) ? MESSAGE : MBOX;
+        }
+        if (text
+                && MboxReader.FIELD.matcher(head).lookingAt()
+                && MAIL_FIELD.matcher(head.split("\n\r?\n|\nFrom (?!:)", 2)[0]).find()) {
+            return MESSAGE;
+        }
+        if (HOUSEKEEPING_NAME.matcher(name).matches()) {
+            return HOUSEKEEPING;
+        }
+        if (!eml(name)
+                && (head.isEmpty()
+                        || (text
+                                && head.lines()
+                                        .anyMatch(line -> FromLine.date(line).isPresent())))) {
+            return MBOX;
+        }
+        throw new IOException(whyNot(head));
+    }
+
+    static boolean eml(String name) {
+        return FileNames.withoutEnding(name).toLowerCase(Locale.ROOT).endsWith(".eml");
+    }
+
+    private static String whyNot(String head) {
+        if (head.startsWith("ustar", 257)) {
+            return "a tar archive; unpack it first";
+        }
+        if (head.matches("(?s)(\u00ff\u00fe|\u00fe\u00ff|\0?(\\w\0+){4}).*")) {
+            return "line 1 is UTF-16 or UTF-32, which mail never is; save the file as UTF-8";
+        }
+        if (head.contains("\r") && !head.contains("\n")) {
+            return "line 1 ends with CR alone; convert the line ends";
+        }
+        return head.isEmpty()
+                ? "the file is empty"
+                : "line 1 is neither a mail header nor an mbox's 'From ' line, and this is no PST or zip file";
+    }
+}
