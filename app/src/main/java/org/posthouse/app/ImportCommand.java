@@ -7,5 +7,11 @@ import picocli.CommandLine.Command;
         name = "import",
         mixinStandardHelpOptions = true,
         description = "Bring mail in from another server or from files.",
-        subcommands = {ImportFilesCommand.class})
+        subcommands = {
+            ImportImapCommand.class,
+            OldServerCommand.Status.class,
+            OldServerCommand.Stop.class,
+            OldServerCommand.Forget.class,
+            ImportFilesCommand.class
+        })
 final class ImportCommand extends OperatorCommand {}

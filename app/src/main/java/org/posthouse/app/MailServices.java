@@ -41,6 +41,7 @@ import org.posthouse.imap.Sharing;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
+import org.posthouse.migration.RemoteLogins;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
@@ -106,6 +107,7 @@ final class MailServices {
     private final TlsIdentity tls;
     private final Directory directory;
     private final LoginGuard guard;
+    private final RemoteLogins remote;
     private final Supplier<ClusterImage> image;
     private final Quotas quotas;
     private final AccessFile access;
@@ -130,6 +132,7 @@ final class MailServices {
             TlsIdentity tls,
             Directory directory,
             LoginGuard guard,
+            RemoteLogins remote,
             Supplier<ClusterImage> image,
             Quotas quotas,
             AccessFile access,
@@ -149,6 +152,7 @@ final class MailServices {
         this.tls = tls;
         this.directory = directory;
         this.guard = guard;
+        this.remote = remote;
         this.image = image;
         this.quotas = quotas;
     }
@@ -272,7 +276,7 @@ final class MailServices {
 
     /// Decides about log-ins to a virtual server.
     Login login(ServiceContext context) {
-        return new MailboxLogin(context, directory, guard, image);
+        return new MailboxLogin(context, directory, guard, image, remote);
     }
 
     /// The mail of a virtual server whose IMAP is online here.

@@ -11,6 +11,8 @@ import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.migration.ImportAccount;
+import org.posthouse.migration.RemoteLogins;
 import org.posthouse.session.Login;
 import org.posthouse.session.TicketRule;
 import org.posthouse.wire.ScramSalt;
@@ -20,7 +22,12 @@ import org.slf4j.LoggerFactory;
 /// Who is served by IMAP or POP3 of one virtual server on this node, and for how long.
 ///
 /// @param image as this node has it
-record MailboxLogin(ServiceContext context, Directory directory, LoginGuard guard, Supplier<ClusterImage> image)
+record MailboxLogin(
+        ServiceContext context,
+        Directory directory,
+        LoginGuard guard,
+        Supplier<ClusterImage> image,
+        RemoteLogins remote)
         implements Login {
     /// After an upgrade. Longer than a front end keeps a session that has no owner.
     private static final Duration UNSIGNED_TAKEN_FOR = Duration.ofMinutes(5);
@@ -33,7 +40,12 @@ record MailboxLogin(ServiceContext context, Directory directory, LoginGuard guar
         try {
             return switch (guard.logIn(attempt.credentials().from(attempt.remote()))) {
                 case LogIn.Refused() -> new Refused();
-                case LogIn.Accepted(User user, String signature) -> serve(user, signature);
+                case LogIn.Accepted(User user, String signature) -> {
+                    Outcome here = serve(user, signature);
+                    yield here instanceof Serve
+                            ? remote.route(user, signature, attempt).orElse(here)
+                            : here;
+                }
             };
         } catch (IOException e) {
             LOG.warn("cannot check the log-in of {} now: {}", attempt.user(), e.toString());
@@ -44,11 +56,19 @@ record MailboxLogin(ServiceContext context, Directory directory, LoginGuard guar
     @Override
     public Outcome goOn(String user) {
         try {
-            return directory.enabled(user).map(known -> serve(known, "")).orElseGet(Refused::new);
+            return directory
+                    .enabled(user)
+                    .filter(this::worksHere)
+                    .map(known -> serve(known, ""))
+                    .orElseGet(Refused::new);
         } catch (IOException e) {
             LOG.warn("cannot look up {} now: {}", user, e.toString());
             return NO_DIRECTORY;
         }
+    }
+
+    private boolean worksHere(User user) {
+        return ImportAccount.stage(image.get(), user).servedHere();
     }
 
     private Outcome serve(User user, String signature) {
@@ -72,7 +92,7 @@ record MailboxLogin(ServiceContext context, Directory directory, LoginGuard guar
     @Override
     public boolean signedOut(String user, long generation) {
         User known = image.get().directory().users().get(user);
-        return known == null || !known.enabled() || known.generation() > generation;
+        return known == null || !known.enabled() || known.generation() > generation || !worksHere(known);
     }
 
     @Override

@@ -34,6 +34,7 @@ import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSummaries;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.migration.RemoteLogins;
 import org.posthouse.pop3.Pop3Server;
 import org.posthouse.replication.Limits;
 import org.posthouse.session.SessionService;
@@ -149,14 +150,8 @@ final class NodeProcess {
         OutgoingWay way = new OutgoingWay(setup, this::image, secrets);
         PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
         NodeProviders providers = new NodeProviders(agent, secrets, hashes, access.tokens(own));
-        Directory directory = new Directory(
-                () -> image(agent.getNow(null)),
-                this::newestDirectory,
-                hashes,
-                this::clusterId,
-                providers.tokens(),
-                providers.passwords(),
-                redirects(secrets, way, egress));
+        NodeImports imports = new NodeImports(agent, secrets, hashes);
+        Directory directory = directory(hashes, providers, imports.logins(), redirects(secrets, way, egress));
         IncomingService incoming = new IncomingService(
                 new NodeIncoming(setup.trial(), new AgentCluster(agent), transports), InstantSource.system());
         TlsIdentity shown = TlsIdentity.in(tls);
@@ -168,6 +163,7 @@ final class NodeProcess {
                 shown,
                 directory,
                 new LoginGuard(directory, access.logins(), System::nanoTime, this::tell),
+                imports.logins(),
                 this::image,
                 this::quota,
                 access,
@@ -193,7 +189,7 @@ final class NodeProcess {
         started.beforeLeaving(transport::beforeMove);
         secrets.start();
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(own, started));
-        services.register(TransferService.KIND, LinkServices::nodesAndFullOperators, new TransferService(started));
+        imports.start(services, mail, pop3);
         providers.start(services);
         quarantines.start(services, mail.addresses(), scanners, own.resolve("notices"));
         new ProbeService(setup, started, listen(), way, egress.dialer()).register(services);
@@ -236,6 +232,18 @@ final class NodeProcess {
                 new SystemAttendant(),
                 new GenericService(own.resolve("log"), own.resolve("run")),
                 new IpAddress());
+    }
+
+    private Directory directory(
+            PasswordVerifier hashes, NodeProviders providers, RemoteLogins remote, Redirects redirects) {
+        return new Directory(
+                () -> image(agent.getNow(null)),
+                this::newestDirectory,
+                hashes,
+                this::clusterId,
+                providers.tokens(),
+                remote.or(providers.passwords()),
+                redirects);
     }
 
     private String listen() {

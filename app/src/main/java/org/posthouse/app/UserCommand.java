@@ -38,7 +38,13 @@ import picocli.CommandLine.Parameters;
 /// `posthouse user`: the users of the built-in directory.
 @Command(
         name = "user",
-        subcommands = {ImportUsersCommand.class, ExportUsersCommand.class},
+        subcommands = {
+            ImportUsersCommand.class,
+            ExportUsersCommand.class,
+            OldServerCommand.Point.class,
+            OldServerCommand.MoveIn.class,
+            OldServerCommand.MoveBack.class
+        },
         mixinStandardHelpOptions = true,
         description = "Add, list, change and remove users.")
 final class UserCommand extends OperatorCommand {
@@ -84,21 +90,52 @@ final class UserCommand extends OperatorCommand {
                             parameterConsumer = ByteSize.Words.class,
                             description = "Quota, e.g. " + ByteSize.FORM + " (default).")
                     ByteSize quota,
-            @Mixin Password password)
+            @Mixin Password password,
+            @Option(
+                            names = "--at",
+                            paramLabel = "URL",
+                            description = "The user works at an old server, with its password, until 'move-in':"
+                                    + " imaps://HOST[:PORT].")
+                    Optional<String> at,
+            @Mixin OldServerOptions oldServer)
             throws IOException {
         if (address.isPresent() == from.isPresent()) {
             throw wrong("say whom: ADDRESS, or --from FILE with many");
+        }
+        if (at.isPresent() ? from.isPresent() : oldServer.given()) {
+            throw wrong("an old server is named by ADDRESS --at URL; for many, use 'user import' and 'user point'");
         }
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             if (from.isPresent()) {
                 return add(control, from.get(), virtualServer, quota, password.weak);
             }
             String canonical = Accounts.address(control, address.get());
+            if (at.isPresent()) {
+                return addAt(
+                        control,
+                        new AddUser(canonical, "", virtualServer, quota.bytes()),
+                        at.get(),
+                        oldServer,
+                        password);
+            }
             String hash = hash(control, canonical, password);
             return say(control.submit(new AddUser(canonical, hash, virtualServer, quota.bytes()))
                             .message()
                     + ".");
         }
+    }
+
+    private int addAt(ClusterControl control, AddUser user, String url, OldServerOptions options, Password password)
+            throws IOException {
+        ImportClient client = new ImportClient(control, this::tell);
+        ImportClient.Server server = client.server(url, options);
+        String added = control.submit(user).message();
+        ImportStatus tried = client.point(List.of(user.address()), server, options, password.given);
+        if (tried.exitStatus() != 0) {
+            throw new IOException(added + ", but "
+                    + tried.accounts().getFirst().report().reason() + ". Correct that with 'posthouse user point'");
+        }
+        return say(added + "; works at " + server.settings().url() + " until 'posthouse user move-in'.");
     }
 
     private int add(ClusterControl control, Path from, Optional<String> virtualServer, ByteSize quota, boolean quiet)

@@ -22,6 +22,8 @@ final class UserTable {
         ENABLED,
         ALIASES,
         FORWARD,
+        /// At an old server; only for `import imap`.
+        OLD_LOGIN,
         /// Of an alias; only in Postfix's tables.
         TARGETS
     }
@@ -55,6 +57,7 @@ final class UserTable {
             Map.entry("forward", Column.FORWARD),
             Map.entry("forwardto", Column.FORWARD),
             Map.entry("virtualserver", Column.VIRTUAL_SERVER),
+            Map.entry("oldlogin", Column.OLD_LOGIN),
             Map.entry("server", Column.VIRTUAL_SERVER));
 
     /// One user.

@@ -18,6 +18,7 @@ public record LoginOffer(long version, boolean scram, boolean tokens, String dis
         return new LoginOffer(
                 image.version(),
                 providers.ldap().isEmpty()
+                        && image.registry().table(MovingUsers.TABLE).isEmpty()
                         && image.directory().users().values().stream()
                                 .noneMatch(user -> user.enabled() && user.hasImportedHash()),
                 providers.oidc().isPresent(),

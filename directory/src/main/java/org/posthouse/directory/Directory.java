@@ -262,7 +262,14 @@ public final class Directory {
         SortedMap<String, Resolution.Local> servers = new TreeMap<>();
         Function<String, Resolution.Local> at = server -> servers.computeIfAbsent(
                 server, _ -> new Resolution.Local(server, new ArrayList<>(), new ArrayList<>()));
-        users.forEach(user -> at.apply(user.virtualServer()).users().add(user));
+        for (User user : users) {
+            Resolution.Local place = at.apply(user.virtualServer());
+            if (redirects.notMovedYet(user)) {
+                place.redirects().add(new Redirect(Redirect.Kind.MIGRATION, user.address()));
+            } else {
+                place.users().add(user);
+            }
+        }
         for (Redirect redirect : onward) {
             Optional<String> home = servers.keySet().stream().findFirst().or(() -> redirects.home(image, redirect));
             home.map(at).ifPresent(place -> place.redirects().add(redirect));
@@ -297,7 +304,7 @@ public final class Directory {
     }
 
     private LogIn accept(User user, Secret secret) throws IOException {
-        if (user.ldap().isPresent() || user.hasImportedHash()) {
+        if (external.checks(user)) {
             Optional<User> verified = secret instanceof Secret.Password(String password)
                     ? external.verify(user, password)
                     : Optional.empty();

@@ -44,7 +44,10 @@ public final class ImportedPasswords implements ExternalPasswords {
         return Optional.of(user);
     }
 
-    private void renew(User user, String prepared) {
+    /// Has the cluster keep our own hash of a password that is right.
+    ///
+    /// @param prepared by SASLprep
+    public void renew(User user, String prepared) {
         if (!renewing.add(user.address())) {
             return;
         }

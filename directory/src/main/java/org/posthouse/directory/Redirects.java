@@ -19,6 +19,7 @@ import org.posthouse.cluster.Forward;
 import org.posthouse.cluster.MailProperty;
 import org.posthouse.cluster.MailingList;
 import org.posthouse.cluster.MailingList.Posting;
+import org.posthouse.cluster.MovingUsers;
 import org.posthouse.directory.Recipients.Through;
 
 /// What the directory knows of mail that goes on: who is behind a [Redirect], who may post to a list, and under which
@@ -220,9 +221,21 @@ public final class Redirects {
                 && !oldServerLacks.test(address);
     }
 
-    /// Whether one of [Expanded#recipients] is an address of ours that only an old server can have.
+    /// Whether a user's mailbox is at an old server to which a connector leads.
+    boolean notMovedYet(User user) {
+        ClusterImage image = local.get();
+        return MovingUsers.there(image, user)
+                && image.mailFlow()
+                        .connector(Addresses.asciiDomain(user.address()), Connector.Kind.MIGRATION)
+                        .isPresent();
+    }
+
+    /// Whether one of [Expanded#recipients] is an address of ours whose mail goes to an old server.
     public boolean isOnOldServer(String name) {
-        return !Redirect.is(name) && !local.get().directory().has(name) && isOurs(name);
+        User user = local.get().directory().users().get(name);
+        return user != null
+                ? notMovedYet(user)
+                : !Redirect.is(name) && !local.get().directory().has(name) && isOurs(name);
     }
 
     /// Which virtual server takes in the mail for one.

@@ -102,7 +102,7 @@ public final class Authentication {
                 exchange.fail(credentials);
                 throw refused(said);
             }
-            case Login.Unavailable _ -> gate.log(Result.UNAVAILABLE, said);
+            case Login.Unavailable _, Login.Proxy _ -> gate.log(Result.UNAVAILABLE, said);
             case Login.TooMany _, Login.Denied _ -> gate.log(Result.LIMIT, said);
         }
         throw LoginException.of(outcome);

@@ -2,6 +2,7 @@ package org.posthouse.session;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.BooleanSupplier;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.wire.LinkStream;
 import org.posthouse.wire.Sasl.Credentials;
@@ -40,6 +41,18 @@ public interface Login {
         /// By a password or a token.
         public Serve(String user, MailStore store) {
             this(user, store, "", 0);
+        }
+    }
+
+    /// The secret is right, and the mailbox is at another server.
+    ///
+    /// @param signature as of [Serve]
+    /// @param current whether that still holds and the user is signed in; returns at once
+    record Proxy(String user, String signature, Opener upstream, BooleanSupplier current) implements Outcome {
+        /// Logs in there.
+        public interface Opener {
+            /// @param protocol as [Protocol#name]
+            Upstream open(String protocol) throws IOException;
         }
     }
 

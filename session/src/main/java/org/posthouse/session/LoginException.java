@@ -51,6 +51,7 @@ public final class LoginException extends IOException {
             case Login.Denied(String code, String text) -> new LoginException(Kind.DENIED, code, text);
             case Login.Unavailable(String text) -> new LoginException(Kind.UNAVAILABLE, text);
             case Login.HandOver _ -> new LoginException(Kind.UNAVAILABLE, "Mailboxes are served elsewhere, try again");
+            case Login.Proxy _ -> new LoginException(Kind.UNAVAILABLE, "This mailbox is reached through a front end");
             case Login.Serve _ -> throw new IllegalArgumentException("the user is served");
         };
     }

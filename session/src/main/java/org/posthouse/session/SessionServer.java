@@ -38,6 +38,8 @@ public abstract class SessionServer {
     private final SessionCounts counts;
     private final Map<Conversation, Instant> sessions = new ConcurrentHashMap<>(); // with since when
 
+    private final Map<ProxiedSession, Listed> proxied = new ConcurrentHashMap<>();
+
     /// A conversation that another process goes on with.
     ///
     /// @param client to be relayed from now on; the one that [#serve] was given, or TLS over it
@@ -119,15 +121,48 @@ public abstract class SessionServer {
     /// @param frontEnd its name as a peer
     void serve(LinkStream stream, Login login, Login.Attempt attempt, String frontEnd) {
 
+        Login.Outcome decided = login.logIn(attempt);
+        Optional<Login.Outcome> outcome =
+                decided instanceof Login.Proxy to ? proxy(stream, to, attempt, frontEnd) : Optional.of(decided);
+        if (outcome.isEmpty()) {
+            return;
+        }
         Relayed relayed = new Relayed(stream, UUID.randomUUID(), SessionToken.NEW, frontEnd);
         serve(
                 new ClientSession.Origin(this, login, stream, attempt.remote(), attempt.secure(), relayed),
-                conversation -> logIn(conversation, attempt));
+                conversation -> logIn(conversation, attempt, outcome.get()));
     }
 
-    private boolean logIn(Conversation conversation, Login.Attempt attempt) throws IOException {
+    /// Passes a session on to another server until it ends.
+    ///
+    /// @return why it cannot begin
+    private Optional<Login.Outcome> proxy(LinkStream stream, Login.Proxy to, Login.Attempt attempt, String frontEnd) {
+        if (!counts.enter(to.user())) {
+            return Optional.of(new Login.TooMany());
+        }
+        try (Upstream upstream = to.upstream().open(protocol.name())) {
+            ProxiedSession session = new ProxiedSession(stream, to, upstream);
+            proxied.put(
+                    session, new Listed(to.user(), protocol.name(), text(attempt.remote()), frontEnd, clock.instant()));
+            try (stream) {
+                session.run();
+            } catch (IOException e) {
+                LOG.debug("The proxied session of {} is broken off: {}", to.user(), e.getMessage());
+            } finally {
+                proxied.remove(session);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            LOG.warn("{} cannot be logged in at the old server: {}", to.user(), e.getMessage());
+            return Optional.of(new Login.Unavailable("The server of this mailbox is not available, try again"));
+        } finally {
+            counts.leave(to.user());
+        }
+    }
+
+    private boolean logIn(Conversation conversation, Login.Attempt attempt, Login.Outcome decided) throws IOException {
         ClientSession session = conversation.session();
-        Login.Outcome outcome = session.login().logIn(attempt);
+        Login.Outcome outcome = decided;
         if (outcome instanceof Login.Serve serve) {
             session.relayed()
                     .under(
@@ -244,7 +279,7 @@ public abstract class SessionServer {
 
     /// Who is logged in, in no order.
     public List<Listed> loggedIn() {
-        List<Listed> all = new ArrayList<>();
+        List<Listed> all = new ArrayList<>(proxied.values());
         sessions.forEach((conversation, since) -> {
             ClientSession session = conversation.session();
             if (session.loggedIn()) {
@@ -259,6 +294,7 @@ public abstract class SessionServer {
     /// Ends the sessions of users who were signed out, and renews the tickets of the others. To be called about once a
     /// second, by one thread; waits for nothing.
     public void review() {
+        proxied.keySet().forEach(ProxiedSession::review);
         Instant now = clock.instant();
         for (Conversation conversation : sessions.keySet()) {
             ClientSession session = conversation.session();
@@ -283,6 +319,7 @@ public abstract class SessionServer {
     ///
     /// @param deadline for each, after which it is cut
     public void dismiss(Duration deadline) {
+        proxied.keySet().forEach(ProxiedSession::end);
         dismiss(_ -> true, deadline);
     }
 

@@ -114,7 +114,9 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
     @Override
     public final boolean maySendAs(String user, String address) throws IOException {
         List<String> reached = addresses.locate(address).everybody();
-        return reached.contains(user) || reached.contains(new Redirect(Redirect.Kind.FORWARD, user).name());
+        return reached.contains(user)
+                || reached.contains(new Redirect(Redirect.Kind.MIGRATION, user).name())
+                || reached.contains(new Redirect(Redirect.Kind.FORWARD, user).name());
     }
 
     @Override

@@ -146,6 +146,8 @@ final class Attempt {
             String user = redirects.currentAddress(each.user());
             switch (addresses.locate(user)) {
                 case Place.Local local
+                when leadsTo(local, redirect -> redirect.kind() == Redirect.Kind.MIGRATION) -> away.add(each);
+                case Place.Local local
                 when local.users().contains(user)
                         || leadsTo(
                                 local,
@@ -153,8 +155,6 @@ final class Attempt {
                                         redirect.ofUser() && redirect.address().equals(user)) ->
                     servers.computeIfAbsent(local.virtualServer(), _ -> new ArrayList<>())
                             .add(each);
-                case Place.Local local
-                when leadsTo(local, redirect -> redirect.kind() == Redirect.Kind.MIGRATION) -> away.add(each);
                 // The address leads to others by now, and nobody would read a mailbox of its name.
                 case Place.Local _, Place.Several _ ->
                     fail(each, Told.here(550, "5.1.1", "no such user here any more"), false);

@@ -1,0 +1,127 @@
+package org.posthouse.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Reply;
+import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.migration.ImportJobs;
+import org.posthouse.migration.ImportJson;
+import org.posthouse.migration.ImportNode;
+import org.posthouse.migration.ImportReport;
+import org.posthouse.migration.RemoteLogins;
+import org.posthouse.session.SessionServer;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.LinkServices;
+import org.posthouse.wire.Opening;
+
+/// A node's imports from old servers. The call `imports` takes users by their names in the store, and gives their
+/// [ImportReport]s in that order, null for one that is not known.
+final class NodeImports implements ImportNode, LinkService {
+    private static final String KIND = "imports";
+    private static final Duration DEADLINE = Duration.ofSeconds(5);
+    private static final Duration TICK = Duration.ofMillis(200);
+
+    private final CompletableFuture<NodeAgent> agent;
+    private final Secrets secrets;
+    private final RemoteLogins logins;
+    private volatile Supplier<Stream<SessionServer.Listed>> sessions = Stream::empty;
+
+    /// On platform threads: a copy computes for minutes, and would keep a carrier from sessions.
+    private final ImportJobs jobs = new ImportJobs(
+            this,
+            InstantSource.system(),
+            job -> Thread.ofPlatform().daemon().name("import").start(job));
+
+    NodeImports(CompletableFuture<NodeAgent> agent, Secrets secrets, PasswordVerifier hashes) {
+        this.agent = agent;
+        this.secrets = secrets;
+        this.logins = new RemoteLogins(this, hashes);
+    }
+
+    RemoteLogins logins() {
+        return logins;
+    }
+
+    /// Once the agent runs; ends with it.
+    void start(LinkServices services, MailServices mail, Pop3Type pop3) {
+        sessions = () -> Stream.concat(mail.sessions().stream(), pop3.sessions());
+        services.register(KIND, LinkServices::nodesAndOperators, this);
+        services.register(TransferService.KIND, LinkServices::nodesAndFullOperators, new TransferService(agent.join()));
+        Thread.ofPlatform().daemon().name("imports").start(() -> {
+            while (!agent.join().closed()) {
+                jobs.tick();
+                LockSupport.parkNanos(TICK.toNanos());
+            }
+        });
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) {
+        return ImportJson.write(Stream.of(ImportJson.read(new String(request, UTF_8), String[].class))
+                        .map(user -> jobs.report(user).orElse(null))
+                        .toList())
+                .getBytes(UTF_8);
+    }
+
+    /// Asks the owner of some users.
+    static ImportReport[] ask(Link owner, List<User> users) throws IOException {
+        byte[] request =
+                ImportJson.write(users.stream().map(User::storedAs).toList()).getBytes(UTF_8);
+        return ImportJson.read(
+                new String(owner.call(new Opening(KIND, new TreeMap<>()), request, DEADLINE), UTF_8),
+                ImportReport[].class);
+    }
+
+    @Override
+    public ClusterImage image() {
+        return new AgentCluster(agent).image();
+    }
+
+    @Override
+    public Reply submit(Command command) throws IOException {
+        Reply reply = agent.join().submit(command, DEADLINE);
+        var _ = agent.join().linearizableImage(DEADLINE);
+        return reply;
+    }
+
+    @Override
+    public boolean coordinates() {
+        return agent.join().coordinates();
+    }
+
+    @Override
+    public Optional<MailStore> store(String virtualServer) {
+        return agent.join().ownedStore(virtualServer);
+    }
+
+    @Override
+    public boolean hasSessions(String user) {
+        return sessions.get().anyMatch(session -> session.user().equals(user));
+    }
+
+    @Override
+    public String seal(String secret) throws IOException {
+        return secrets.seal(Keyring.Purpose.IMPORT, secret);
+    }
+
+    @Override
+    public String open(String sealed) throws IOException {
+        return secrets.open(Keyring.Purpose.IMPORT, sealed);
+    }
+}

@@ -1,0 +1,120 @@
+package org.posthouse.migration;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+
+/// A user's account at an old server, and what is to be done with it. Its entry in the registry, under the name that
+/// the user's mail is stored as, has the password as its secret.
+///
+/// @param server a key of [#SERVERS]
+/// @param movedAt when the user moved in, in milliseconds since 1970
+/// @param request another number for each task that is asked for
+/// @param force whether the user moves although something was left out
+public record ImportAccount(
+        String server, String login, Stage stage, long movedAt, long request, Task task, boolean force) {
+    /// The table of these.
+    public static final String TABLE = "import-accounts";
+
+    /// That of [RemoteServer]s, by URL.
+    public static final String SERVERS = "import-servers";
+
+    /// For so long after moving in, late mail is fetched and the user can go back.
+    public static final Duration WAY_BACK = Duration.ofDays(7);
+
+    /// Where the user works.
+    public enum Stage {
+        /// Here, and mail is only copied.
+        HERE,
+        OLD_SERVER,
+        MOVING_IN,
+        MOVED_IN,
+        MOVING_BACK;
+
+        /// Where a move began.
+        Stage settled() {
+            return this == MOVING_IN ? OLD_SERVER : this == MOVING_BACK ? MOVED_IN : this;
+        }
+
+        /// Whether sessions use the mailbox here.
+        public boolean servedHere() {
+            return this == HERE || this == MOVED_IN;
+        }
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /// What can be asked for.
+    public enum Task {
+        STOP,
+        /// Connects, and logs in if a password is known.
+        CHECK,
+        COPY,
+        COPY_KEEPING,
+        MOVE_IN,
+        MOVE_BACK
+    }
+
+    /// Of a user.
+    public static Optional<ImportAccount> of(ClusterImage image, User user) {
+        return image.registry().get(TABLE, user.storedAs()).map(ImportAccount::of);
+    }
+
+    static ImportAccount of(Registry.Entry entry) {
+        return ImportJson.read(entry.value(), ImportAccount.class);
+    }
+
+    /// [Stage#HERE] for who has none.
+    public static Stage stage(ClusterImage image, User user) {
+        return of(image, user).map(ImportAccount::stage).orElse(Stage.HERE);
+    }
+
+    /// How a server is used, by its URL.
+    public static RemoteServer server(ClusterImage image, String url) {
+        return image.registry()
+                .get(SERVERS, url)
+                .map(entry -> ImportJson.read(entry.value(), RemoteServer.class))
+                .orElse(RemoteServer.at(url));
+    }
+
+    /// Sealed; `""` for none.
+    public static String secret(ClusterImage image, String table, String key) {
+        return image.registry().get(table, key).map(Registry.Entry::secret).orElse("");
+    }
+
+    ImportAccount at(Stage now, long itsMovedAt) {
+        return new ImportAccount(server, login, now, itsMovedAt, request, task, force);
+    }
+
+    /// Stores this, unless the entry has changed since the image.
+    List<Write> writes(ClusterImage image, User user, String secret) {
+        String where =
+                stage == Stage.HERE ? "" : stage.settled() == Stage.OLD_SERVER ? MovingUsers.THERE : MovingUsers.HERE;
+        return List.of(
+                Write.put(TABLE, user.storedAs(), ImportJson.write(this))
+                        .withSecret(secret)
+                        .ifUnchanged(image.registry()),
+                Write.put(MovingUsers.TABLE, user.storedAs(), where));
+    }
+
+    /// The same with the password that it has.
+    List<Write> writes(ClusterImage image, User user) {
+        return writes(image, user, secret(image, TABLE, user.storedAs()));
+    }
+
+    static List<Write> removal(ClusterImage image, String storedAs) {
+        return List.of(
+                Write.remove(TABLE, storedAs).ifUnchanged(image.registry()), Write.remove(MovingUsers.TABLE, storedAs));
+    }
+}

@@ -1,0 +1,269 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.directory.ProviderTls;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.TransferRequests;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.ImportAccount.Stage;
+import org.posthouse.migration.ImportReport.State;
+import org.posthouse.pop3.OldServer;
+import org.posthouse.pop3.UidlImport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The work on one account, at its owner. It ends when it is asked for no more or the owner changes; the next owner
+/// finds the request without a report, and begins it again where the memos say.
+final class ImportJob {
+    private static final Logger LOG = LoggerFactory.getLogger(ImportJob.class);
+    private static final String REPORT = "imap-report";
+
+    /// A pass that takes no longer leaves little for the cut-over.
+    private static final Duration CAUGHT_UP = Duration.ofSeconds(3);
+
+    private static final int CATCH_UPS_MAX = 3;
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final ImportNode node;
+    private final InstantSource clock;
+    private final User user;
+    private final ImportAccount account;
+    private final RemoteServer server;
+    private final MailStore store;
+    private final Epoch epoch;
+    private final UserMail mail;
+    private final ImportProgress progress = new ImportProgress();
+    private final AccountSync sync;
+
+    ImportJob(ImportNode node, InstantSource clock, User user, ImportAccount account, MailStore store) {
+        this.node = node;
+        this.clock = clock;
+        this.user = user;
+        this.account = account;
+        this.server = ImportAccount.server(node.image(), account.server());
+        this.store = store;
+        this.epoch = store.enter();
+        this.mail = new UserMail(
+                (request, _) -> wanted()
+                        ? TransferRequests.answer(store, request)
+                        : TransferRequests.refusal(new StoreException(StoreException.Kind.REFUSED, "it was stopped")),
+                user.address(),
+                user.storedAs(),
+                Duration.ofMinutes(2));
+        this.sync = new AccountSync(server, account.login(), mail, progress, this::pause);
+    }
+
+    /// That of this request, if an owner has finished it.
+    Optional<ImportReport> storedReport() throws IOException {
+        return Optional.ofNullable(mail.memos(REPORT).get(REPORT))
+                .map(text -> ImportJson.read(text, ImportReport.class))
+                .filter(report -> report.request() == account.request());
+    }
+
+    ImportReport progress() {
+        return progress.report(account.request(), State.RUNNING, "");
+    }
+
+    boolean wanted() {
+        ClusterImage image = node.image();
+        User now = image.directory().users().get(user.address());
+        try {
+            return now != null
+                    && now.storedAs().equals(user.storedAs())
+                    && store.enter().equals(epoch)
+                    && current(image).isPresent();
+        } catch (StoreException _) {
+            return false;
+        }
+    }
+
+    private Optional<ImportAccount> current(ClusterImage image) {
+        return ImportAccount.of(image, user).filter(now -> now.request() == account.request());
+    }
+
+    void disconnect() {
+        sync.disconnect();
+    }
+
+    /// Does what was asked.
+    ///
+    /// @throws IOException if no report could be stored, so that it is still to be done
+    ImportReport run() throws IOException {
+        ImportReport report;
+        try {
+            switch (account.task()) {
+                case STOP -> throw new IOException("it was stopped");
+                case CHECK -> check();
+                case COPY -> pass(usual(SyncMode.COPY));
+                case COPY_KEEPING -> pass(usual(SyncMode.COPY_KEEPING));
+                case MOVE_IN -> moveIn();
+                case MOVE_BACK -> moveBack();
+            }
+            if (user.quotaBytes() > 0 && store.usage(user.address()).bytes() > user.quotaBytes()) {
+                progress.note("The mailbox is over its quota, so new mail is refused; see 'posthouse user quota'.");
+            }
+            report = progress.report(account.request(), progress.hasProblems() ? State.INCOMPLETE : State.DONE, "");
+        } catch (IOException | RuntimeException e) {
+            if (!(e instanceof IOException || e instanceof StoreException)) {
+                LOG.error("The import for {} failed for a reason of our own.", user.address(), e);
+            }
+            enter(ImportAccount.stage(node.image(), user).settled(), account.movedAt(), "");
+            report = progress.report(
+                    account.request(), State.FAILED, Objects.requireNonNullElse(e.getMessage(), e.toString()));
+        }
+        mail.remember(Map.of(REPORT, ImportJson.write(report)));
+        return report;
+    }
+
+    /// Takes new mail to where the user works.
+    ///
+    /// @throws IOException unless all got there
+    void forward() throws IOException {
+        if (account.stage() == Stage.MOVED_IN || sync.pending()) {
+            pass(usual(SyncMode.COPY));
+            if (progress.hasProblems()) {
+                throw new IOException(progress().problems().getFirst());
+            }
+        }
+    }
+
+    private SyncMode usual(SyncMode ifHere) {
+        return switch (account.stage()) {
+            case HERE -> ifHere;
+            case OLD_SERVER, MOVING_IN -> SyncMode.REMOTE;
+            case MOVED_IN, MOVING_BACK -> SyncMode.FOLLOW_UP;
+        };
+    }
+
+    private void check() throws IOException {
+        Optional<RemoteCredentials> who = RemoteLogins.credentials(node, user, account);
+        try (RemoteImap imap = new RemoteImap(server)) {
+            if (who.isPresent()) {
+                imap.logIn(who.get());
+            } else {
+                imap.connect();
+            }
+            imap.logOut();
+        } catch (IOException e) {
+            throw new IOException(server.url() + ": " + ProviderTls.reason(e), e);
+        }
+    }
+
+    private void moveIn() throws IOException {
+        if (account.stage() == Stage.OLD_SERVER) {
+            for (int i = 0; i < CATCH_UPS_MAX; i++) {
+                long begun = System.nanoTime();
+                pass(SyncMode.REMOTE);
+                if (System.nanoTime() - begun < CAUGHT_UP.toNanos()) {
+                    break;
+                }
+            }
+            carryUidls();
+            requireComplete();
+        }
+        if (account.stage() != Stage.MOVED_IN) {
+            enter(Stage.MOVING_IN, 0, "");
+            pass(SyncMode.CUT_OVER);
+            requireComplete();
+            enter(Stage.MOVED_IN, clock.millis(), user.address() + " moved in from " + server.url());
+        }
+    }
+
+    private void moveBack() throws IOException {
+        if (account.stage() == Stage.MOVED_IN) {
+            pass(SyncMode.FOLLOW_UP);
+        }
+        if (account.stage() != Stage.OLD_SERVER) {
+            enter(Stage.MOVING_BACK, account.movedAt(), "");
+            for (int i = 0; node.hasSessions(user.address()); i++) {
+                if (i == 300) {
+                    throw new IOException("the user's sessions do not end");
+                }
+                pause(POLL);
+            }
+            pass(SyncMode.RETURN);
+            requireComplete();
+            enter(Stage.OLD_SERVER, 0, user.address() + " moved back to " + server.url());
+        }
+    }
+
+    /// So that POP3 clients do not download all again.
+    private void carryUidls() throws IOException {
+        if (server.pop3().isEmpty()) {
+            return;
+        }
+        RemoteUrl url = RemoteUrl.parse("pop3", server.pop3());
+        try (OldServer old = new OldServer()) {
+            RemoteCredentials who = RemoteLogins.own(node, user, account)
+                    .orElseThrow(() -> new IOException("the user has not logged in yet"));
+            old.connect(
+                    url.host(),
+                    url.port(),
+                    url.implicitTls(),
+                    ProviderTls.context(server.authorities()).getSocketFactory());
+            UidlImport.carry(store, user.address(), old.messages(who.name(), who.password()));
+        } catch (IOException e) {
+            progress.note(
+                    "POP3 UIDLs were not copied (" + ProviderTls.reason(e) + "); see 'posthouse user import-uidls'.");
+        }
+    }
+
+    private void requireComplete() throws IOException {
+        if (progress.hasProblems() && !account.force()) {
+            throw new IOException("not moved, since mail would be left behind; --force moves the user all the same");
+        }
+    }
+
+    private void pass(SyncMode mode) throws IOException {
+        sync.run(
+                RemoteLogins.credentials(node, user, account)
+                        .orElseThrow(() -> new IOException(
+                                "no password for the old server is known: give one or --master-user to 'posthouse"
+                                        + " import imap'"
+                                        + (account.stage() == Stage.HERE ? "" : ", or have the user log in"))),
+                mode);
+    }
+
+    /// Goes on through a change of coordinator, which often comes with that of the owner.
+    private void enter(Stage stage, long movedAt, String history) throws IOException {
+        for (int tries = 0; tries < 100; tries++) {
+            ClusterImage image = node.image();
+            ImportAccount now =
+                    current(image).filter(_ -> wanted()).orElseThrow(() -> new IOException("it was stopped"));
+            if (now.stage() == stage) {
+                return;
+            }
+            try {
+                if (node.submit(new UpdateRegistry(now.at(stage, movedAt).writes(image, user), history))
+                        .accepted()) {
+                    return;
+                }
+            } catch (IOException e) {
+                LOG.debug("The stage of {} is noted later: {}", user.address(), e.getMessage());
+            }
+            pause(POLL);
+        }
+        throw new IOException("the cluster takes no changes now");
+    }
+
+    private void pause(Duration time) throws IOException {
+        for (long begun = System.nanoTime();
+                System.nanoTime() - begun < time.toNanos();
+                LockSupport.parkNanos(POLL.toNanos())) {
+            if (!wanted()) {
+                throw new IOException("it was stopped");
+            }
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.Usage;
+import org.posthouse.migration.ImportAccount.Stage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the imports of the users whose mail this node owns: what operators have asked for, and between that the passes
+/// by which new mail follows the user. One job at a time for each user.
+public final class ImportJobs {
+    private static final Logger LOG = LoggerFactory.getLogger(ImportJobs.class);
+    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
+    private static final Duration FOLLOW_UP_MAX = Duration.ofMinutes(5);
+
+    private final ImportNode node;
+    private final InstantSource clock;
+    private final Executor threads;
+    private final Map<String, Account> accounts = new LinkedHashMap<>(); // by User.storedAs
+    private final Map<String, Account> running = new HashMap<>(); // the same
+    private final Map<String, Integer> lanes = new HashMap<>(); // jobs by server and kind
+    private long readVersion = -1;
+    private long tidiedVersion = -1;
+
+    /// What this node knows of one, guarded by the monitor.
+    private static final class Account {
+        User user;
+        ImportAccount entry;
+        long version;
+        int connections;
+        ImportJob job;
+        ImportReport report; // null until this node has made or read one
+        Usage forwarded; // what was here before the last pass
+        Instant due = Instant.MIN;
+        String trouble = "";
+
+        boolean asked() {
+            return report == null || report.request() != entry.request();
+        }
+    }
+
+    /// @param threads runs each job on a thread of its own
+    public ImportJobs(ImportNode node, InstantSource clock, Executor threads) {
+        this.node = node;
+        this.clock = clock;
+        this.threads = threads;
+    }
+
+    /// Starts what is due, and ends what is not wanted. To be called a few times a second, by one thread.
+    public void tick() {
+        schedule();
+        ClusterImage image = node.image();
+        if (image.version() != tidiedVersion && node.coordinates()) {
+            try {
+                tidy(image);
+                tidiedVersion = image.version();
+            } catch (IOException e) {
+                LOG.debug("Unused old servers are forgotten later: {}", e.getMessage());
+            }
+        }
+    }
+
+    /// How the last request for a user stands; empty if this node has not heard of it.
+    public synchronized Optional<ImportReport> report(String storedAs) {
+        return Optional.ofNullable(accounts.get(storedAs)).map(one -> {
+            if (!one.asked()) {
+                return one.trouble.isEmpty() ? one.report : one.report.withNote(one.trouble);
+            }
+            return one.job != null
+                    ? one.job.progress()
+                    : ImportReport.of(one.entry.request(), ImportReport.State.QUEUED, one.trouble);
+        });
+    }
+
+    private synchronized void schedule() {
+        refresh(node.image());
+        running.values().stream()
+                .map(one -> one.job)
+                .filter(job -> !job.wanted())
+                .forEach(ImportJob::disconnect);
+        Instant now = clock.instant();
+        for (Account one : accounts.values()) {
+            if (!running.containsKey(one.user.storedAs())
+                    && !now.isBefore(one.due)
+                    && (one.asked() || one.entry.stage() != Stage.HERE)) {
+                try {
+                    node.store(one.user.virtualServer()).ifPresent(store -> start(one, store));
+                } catch (StoreException e) {
+                    LOG.debug("The import for {} waits: {}", one.user.address(), e.getMessage());
+                }
+            }
+        }
+    }
+
+    private void refresh(ClusterImage image) {
+        Map<String, Registry.Entry> table = image.registry().table(ImportAccount.TABLE);
+        if (image.version() == readVersion || (table.isEmpty() && accounts.isEmpty())) {
+            return;
+        }
+        readVersion = image.version();
+        Set<String> present = new HashSet<>();
+        Map<String, Integer> connections = new HashMap<>();
+        for (User user : image.directory().users().values()) {
+            Registry.Entry entry = table.get(user.storedAs());
+            if (entry != null) {
+                present.add(user.storedAs());
+                Account one = accounts.computeIfAbsent(user.storedAs(), _ -> new Account());
+                one.user = user;
+                if (one.version != entry.version()) {
+                    one.version = entry.version();
+                    one.entry = ImportAccount.of(entry);
+                    one.due = Instant.MIN;
+                    one.forwarded = null;
+                }
+                one.connections =
+                        connections.computeIfAbsent(one.entry.server(), url -> ImportAccount.server(image, url)
+                                .connections());
+            }
+        }
+        accounts.keySet().retainAll(present);
+    }
+
+    /// Copies, moves and new mail have lanes of their own, and so has who is locked out: none waits for a long copy.
+    private void start(Account one, MailStore store) {
+        ImportAccount entry = one.entry;
+        boolean asked = one.asked();
+        // After a failover most requests are done with, and finding that out waits for no copy either.
+        boolean looking = asked && one.report == null;
+        String lane =
+                entry.server() + " " + (looking ? "look" : asked ? entry.task() + " " + entry.stage() : entry.stage());
+        if (lanes.getOrDefault(lane, 0) >= one.connections) {
+            return;
+        }
+        Usage usage = store.usage(one.user.address());
+        if (!asked && entry.stage() != Stage.MOVED_IN && usage.equals(one.forwarded)) {
+            one.due = clock.instant().plus(SOON);
+            return;
+        }
+        ImportJob job = new ImportJob(node, clock, one.user, entry, store);
+        User user = one.user;
+        long version = one.version;
+        one.job = job;
+        running.put(user.storedAs(), one);
+        lanes.merge(lane, 1, Integer::sum);
+        threads.execute(() -> {
+            Outcome outcome = new Outcome(Optional.empty(), "it failed; see the owner's log", AFTER_FAILURE);
+            try {
+                outcome = asked ? answer(job, looking) : forward(job, user, entry);
+            } finally {
+                finish(one, lane, version, outcome, asked || !outcome.trouble.isEmpty() ? null : usage);
+            }
+        });
+    }
+
+    /// @param pause before the next job
+    private record Outcome(Optional<ImportReport> report, String trouble, Duration pause) {}
+
+    private static Outcome answer(ImportJob job, boolean looking) {
+        try {
+            Optional<ImportReport> stored = job.storedReport();
+            ImportReport report = stored.isPresent()
+                    ? stored.get()
+                    : looking ? ImportReport.of(0, ImportReport.State.QUEUED, "") : job.run();
+            return new Outcome(Optional.of(report), "", Duration.ZERO);
+        } catch (IOException e) {
+            return new Outcome(Optional.empty(), job.wanted() ? e.getMessage() : "", SOON);
+        }
+    }
+
+    private Outcome forward(ImportJob job, User user, ImportAccount entry) {
+        boolean moved = entry.stage() == Stage.MOVED_IN;
+        Duration age = Duration.ofMillis(moved ? clock.millis() - entry.movedAt() : 0);
+        Duration pause = Duration.ofMillis(Math.clamp(age.toMillis() / 4, SOON.toMillis(), FOLLOW_UP_MAX.toMillis()));
+        String trouble = "";
+        try {
+            try {
+                job.forward();
+            } finally {
+                ClusterImage image = node.image();
+                if (age.compareTo(ImportAccount.WAY_BACK) > 0
+                        && job.wanted()
+                        && !MovingUsers.passwordThere(image, user)) {
+                    node.submit(new UpdateRegistry(ImportAccount.removal(image, user.storedAs()), ""));
+                }
+            }
+        } catch (IOException e) {
+            if (job.wanted()) {
+                trouble = (moved ? "Late mail at the old server may be missing: " : "New mail may be waiting here: ")
+                        + e.getMessage();
+                pause = pause.plus(AFTER_FAILURE);
+            }
+        }
+        return new Outcome(Optional.empty(), trouble, pause);
+    }
+
+    private synchronized void finish(Account one, String lane, long version, Outcome outcome, Usage forwarded) {
+        boolean current = one.version == version && one.job.wanted();
+        if (!outcome.trouble.isEmpty() && !outcome.trouble.equals(one.trouble)) {
+            LOG.warn("Import for {}: {}", one.user.address(), outcome.trouble);
+        }
+        one.report = outcome.report.orElse(one.report);
+        one.trouble = outcome.trouble;
+        one.forwarded = current ? forwarded : null;
+        one.due = one.version == version ? clock.instant().plus(outcome.pause) : Instant.MIN;
+        one.job = null;
+        running.remove(one.user.storedAs());
+        lanes.merge(lane, -1, Integer::sum);
+        schedule();
+    }
+
+    /// Passwords that nobody needs go: of users who are gone for good, and of servers without accounts.
+    private void tidy(ClusterImage image) throws IOException {
+        Registry registry = image.registry();
+        if (registry.table(ImportAccount.SERVERS).isEmpty()) {
+            return;
+        }
+        Set<String> users = new HashSet<>(image.directory().removed().keySet());
+        image.directory().users().values().forEach(user -> users.add(user.storedAs()));
+        Set<String> unused = new TreeSet<>(registry.table(ImportAccount.SERVERS).keySet());
+        List<Write> writes = new ArrayList<>();
+        registry.table(ImportAccount.TABLE).forEach((storedAs, entry) -> {
+            if (!unused.isEmpty()) {
+                unused.remove(ImportAccount.of(entry).server());
+            }
+            if (!users.contains(storedAs) && writes.size() < UpdateRegistry.WRITES_MAX / 2) {
+                writes.addAll(ImportAccount.removal(image, storedAs));
+            }
+        });
+        unused.stream()
+                .limit(100)
+                .forEach(url ->
+                        writes.add(Write.remove(ImportAccount.SERVERS, url).ifUnchanged(registry)));
+        if (!writes.isEmpty()) {
+            node.submit(new UpdateRegistry(writes, ""));
+        }
+    }
+}

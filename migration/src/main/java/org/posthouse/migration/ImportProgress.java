@@ -1,0 +1,120 @@
+package org.posthouse.migration;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.posthouse.wire.LogText;
+
+/// What a job has done so far. Written by its thread, read by those who ask.
+final class ImportProgress {
+    private static final int LINES_MAX = 20;
+    private static final int LINE_CHARS_MAX = 500;
+
+    private final long begun = System.nanoTime();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final Map<String, Integer> breaks = new HashMap<>();
+    private String waiting = "";
+    private long total;
+    private long done;
+    private long copied;
+    private long matched;
+    private long bytes;
+    private long flagged;
+    private long removed;
+    private long sent;
+
+    /// Each pass finds the problems that are left.
+    synchronized void beginPass() {
+        waiting = "";
+        problems.clear();
+    }
+
+    synchronized void expect(long messages) {
+        total = messages;
+        done = 0;
+    }
+
+    synchronized void present(long messages) {
+        done += messages;
+    }
+
+    synchronized void copied(long size) {
+        done++;
+        copied++;
+        bytes += size;
+    }
+
+    synchronized void matched() {
+        done++;
+        matched++;
+    }
+
+    synchronized void flagged(long messages) {
+        flagged += messages;
+    }
+
+    synchronized void removed(long messages) {
+        removed += messages;
+    }
+
+    synchronized void sent() {
+        sent++;
+    }
+
+    /// Rises as long as the work gets on.
+    synchronized long steps() {
+        return copied + matched + sent;
+    }
+
+    synchronized void brokeAt(String message) {
+        breaks.merge(message, 1, Integer::sum);
+    }
+
+    synchronized int breaks(String message) {
+        return breaks.getOrDefault(message, 0);
+    }
+
+    synchronized void waiting(String why) {
+        waiting = why;
+    }
+
+    /// Something was left out.
+    synchronized void problem(String text) {
+        add(problems, text);
+    }
+
+    synchronized boolean hasProblems() {
+        return !problems.isEmpty();
+    }
+
+    synchronized void note(String text) {
+        add(notes, text);
+    }
+
+    private static void add(Set<String> lines, String text) {
+        lines.add(
+                lines.size() < LINES_MAX
+                        ? LogText.escaped(text.substring(0, Math.min(text.length(), LINE_CHARS_MAX)))
+                        : "... and more.");
+    }
+
+    synchronized ImportReport report(long request, ImportReport.State state, String failure) {
+        return new ImportReport(
+                request,
+                state,
+                Math.max(total, done),
+                Math.max(0, done),
+                copied,
+                bytes,
+                flagged,
+                removed,
+                sent,
+                (System.nanoTime() - begun) / 1_000_000,
+                LogText.escaped(state.over() ? failure : waiting),
+                List.copyOf(problems),
+                List.copyOf(notes));
+    }
+}

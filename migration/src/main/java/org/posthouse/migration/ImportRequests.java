@@ -1,0 +1,110 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.migration.ImportAccount.Stage;
+import org.posthouse.migration.ImportAccount.Task;
+
+/// What operators ask, as writes to the registry; the user's owner then does it ([ImportJobs]). Each method throws an
+/// [IOException] that says why not.
+public record ImportRequests(ClusterImage image, Instant now) {
+    /// Names a user's account at an old server. With [Task#CHECK] the user works there from now on.
+    ///
+    /// @param login empty for the one known, or the address
+    /// @param password sealed; empty for the one known
+    public List<Write> attach(User user, String server, Optional<String> login, Optional<String> password, Task task)
+            throws IOException {
+        Optional<ImportAccount> before = ImportAccount.of(image, user);
+        Stage stage = before.map(ImportAccount::stage).orElse(Stage.HERE);
+        Optional<ImportAccount> same = before.filter(known ->
+                known.server().equals(server) && login.orElse(known.login()).equals(known.login()));
+        requireSettled(user, stage);
+        if (task == Task.CHECK && stage == Stage.MOVED_IN) {
+            throw new IOException(user.address() + " has moved in; 'posthouse user move-back' is the way back");
+        }
+        if (task != Task.CHECK && stage != Stage.HERE && same.isEmpty()) {
+            throw new IOException(user.address() + " is moving from "
+                    + before.orElseThrow().server() + "; import other accounts afterwards");
+        }
+        var account = new ImportAccount(
+                server,
+                login.or(() -> same.map(ImportAccount::login)).orElse(user.address()),
+                task == Task.CHECK ? Stage.OLD_SERVER : stage,
+                same.map(ImportAccount::movedAt).orElse(0L),
+                image.version() + 1,
+                task,
+                false);
+        // A password is never shown to another server than the one it was given for.
+        return password.isEmpty() && same.isPresent()
+                ? account.writes(image, user)
+                : account.writes(image, user, password.orElse(""));
+    }
+
+    /// Stores how a server is used.
+    ///
+    /// @param masterPassword sealed; empty for the one known
+    public Write server(RemoteServer server, Optional<String> masterPassword) {
+        return Write.put(ImportAccount.SERVERS, server.url(), ImportJson.write(server))
+                .withSecret(
+                        server.masterUser().isEmpty()
+                                ? ""
+                                : masterPassword.orElse(
+                                        ImportAccount.secret(image, ImportAccount.SERVERS, server.url())));
+    }
+
+    /// Asks for a task with the account that is known.
+    public List<Write> ask(User user, Task task, boolean force) throws IOException {
+        ImportAccount known = known(user);
+        boolean moves = task == Task.MOVE_IN || task == Task.MOVE_BACK;
+        if (known.stage() != known.stage().settled() && task == known.task()) {
+            return List.of();
+        }
+        if (task != Task.STOP) {
+            requireSettled(user, known.stage());
+        }
+        if (moves && known.stage() == Stage.HERE) {
+            throw new IOException(user.address() + " works here; 'posthouse import imap' copies the last changes");
+        }
+        if (task == Task.MOVE_BACK
+                && known.stage() == Stage.MOVED_IN
+                && now.toEpochMilli() - known.movedAt() > ImportAccount.WAY_BACK.toMillis()) {
+            throw new IOException(user.address() + " moved in more than a week ago");
+        }
+        return new ImportAccount(
+                        known.server(),
+                        known.login(),
+                        known.stage().settled(),
+                        known.movedAt(),
+                        image.version() + 1,
+                        task,
+                        force)
+                .writes(image, user);
+    }
+
+    /// Drops the account and its password. What was imported stays remembered.
+    public List<Write> forget(User user, boolean force) throws IOException {
+        if (!known(user).stage().servedHere() && !force) {
+            throw new IOException(
+                    user.address() + " is still at the old server: 'posthouse user move-in' first, or --force to go on"
+                            + " with the mail that is here");
+        }
+        return ImportAccount.removal(image, user.storedAs());
+    }
+
+    private ImportAccount known(User user) throws IOException {
+        return ImportAccount.of(image, user)
+                .orElseThrow(() -> new IOException(
+                        "no old server is known for " + user.address() + "; it is forgotten a week after moving in"));
+    }
+
+    private static void requireSettled(User user, Stage stage) throws IOException {
+        if (stage != stage.settled()) {
+            throw new IOException(user.address() + " is being moved; wait, or run 'posthouse import stop'");
+        }
+    }
+}

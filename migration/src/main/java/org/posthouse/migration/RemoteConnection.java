@@ -1,0 +1,107 @@
+package org.posthouse.migration;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.posthouse.directory.ProviderTls;
+import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.WireReader;
+
+/// A connection to an old server, whose certificate has to name it. Lines are octets, one character each.
+final class RemoteConnection implements Closeable {
+    static final Duration LOGIN_WITHIN = Duration.ofSeconds(30);
+    private static final Duration CONNECT_WITHIN = Duration.ofSeconds(5);
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(3);
+    private static final int LINE_BYTES_MAX = 1 << 20;
+
+    private final Socket plain = new Socket();
+    private final RemoteUrl url;
+    private final List<String> authorities;
+    private Socket socket = plain;
+    private WireReader in;
+
+    RemoteConnection(RemoteUrl url, List<String> authorities) {
+        this.url = url;
+        this.authorities = authorities;
+    }
+
+    void connect() throws IOException {
+        plain.connect(new InetSocketAddress(url.host(), url.port()), (int) CONNECT_WITHIN.toMillis());
+        plain.setTcpNoDelay(true);
+        silenceLimit(SILENCE_MAX);
+        in = new WireReader(plain.getInputStream());
+        if (url.implicitTls()) {
+            startTls();
+        }
+    }
+
+    void silenceLimit(Duration limit) throws IOException {
+        plain.setSoTimeout((int) limit.toMillis());
+    }
+
+    boolean secure() {
+        return socket != plain;
+    }
+
+    /// Goes on in TLS if the server has agreed. Without, only a server on this machine gets a password.
+    void upgrade(boolean agreed) throws IOException {
+        if (agreed) {
+            startTls();
+        } else if (!plain.getInetAddress().isLoopbackAddress()) {
+            throw new SSLHandshakeException("it offers no TLS, so no password is sent; try " + url.protocol() + "s://");
+        }
+    }
+
+    private void startTls() throws IOException {
+        SSLSocket layered = (SSLSocket)
+                ProviderTls.context(authorities).getSocketFactory().createSocket(plain, url.host(), url.port(), true);
+        SSLParameters parameters = layered.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        layered.setSSLParameters(parameters);
+        layered.startHandshake();
+        socket = layered;
+        in = new WireReader(layered.getInputStream());
+    }
+
+    String line() throws IOException {
+        try {
+            return new String(in.readLine(LINE_BYTES_MAX), ISO_8859_1);
+        } catch (EOFException _) {
+            throw new EOFException("it has closed the connection");
+        }
+    }
+
+    int read(byte[] into, int at, int length) throws IOException {
+        return in.read(into, at, length);
+    }
+
+    void send(String line) throws IOException {
+        write((line + "\r\n").getBytes(ISO_8859_1));
+    }
+
+    void write(byte[] bytes) throws IOException {
+        try (SocketDeadline deadline = new SocketDeadline(SILENCE_MAX, plain)) {
+            socket.getOutputStream().write(bytes);
+            deadline.cancel();
+        }
+    }
+
+    /// From any thread.
+    @Override
+    public void close() {
+        try {
+            plain.close();
+        } catch (IOException _) {
+            // Nothing is left to be done with it.
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package org.posthouse.migration;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.directory.ExternalPasswords;
+import org.posthouse.directory.ImportedPasswords;
+import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.directory.ProviderTls;
+import org.posthouse.directory.StoredPassword;
+import org.posthouse.migration.ImportAccount.Stage;
+import org.posthouse.session.Login;
+import org.posthouse.session.Upstream;
+import org.posthouse.wire.LogText;
+import org.posthouse.wire.SaslPrep;
+import org.posthouse.wire.Secret;
+import org.posthouse.wire.SocketDeadline;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Log-ins of users who are at an old server. That checks the password; the right one is hashed for the time after the
+/// move, and kept sealed where the move needs it.
+public final class RemoteLogins implements ExternalPasswords {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteLogins.class);
+    private static final Duration MOVE_AWAITED = Duration.ofSeconds(30);
+    private static final Duration IDLE_MAX = Duration.ofMinutes(40);
+    private static final int PASSWORD_CHARS_MAX = 1024;
+    private static final int CHECKS_MAX = 32;
+
+    private final ImportNode node;
+    private final PasswordVerifier hashes;
+    private final ImportedPasswords renewals;
+    private final Semaphore checks = new Semaphore(CHECKS_MAX);
+
+    /// For one node.
+    public RemoteLogins(ImportNode node, PasswordVerifier hashes) {
+        this.node = node;
+        this.hashes = hashes;
+        this.renewals = new ImportedPasswords(hashes, () -> node.image().id(), node::submit);
+    }
+
+    @Override
+    public boolean checks(User user) {
+        return MovingUsers.passwordThere(node.image(), user);
+    }
+
+    @Override
+    public Optional<User> verify(User user, String password) throws IOException {
+        ImportAccount account = account(user);
+        if (password.length() > PASSWORD_CHARS_MAX) {
+            return Optional.empty();
+        }
+        try {
+            check(account, password);
+        } catch (RemoteRefusal _) {
+            return Optional.empty();
+        } catch (IOException e) {
+            if (isKnown(user, password)) { // Mail can be sent while the old server is away.
+                return Optional.of(user);
+            }
+            throw new IOException(account.server() + ": " + ProviderTls.reason(e), e);
+        }
+        if (user.hasImportedHash() || !isKnown(user, password)) {
+            SaslPrep.prepare(password)
+                    .filter(prepared -> !prepared.isEmpty())
+                    .ifPresent(prepared -> renewals.renew(user, prepared));
+        }
+        keep(user, account, password);
+        return Optional.of(user);
+    }
+
+    private void check(ImportAccount account, String password) throws IOException {
+        if (!checks.tryAcquire()) {
+            throw new IOException("too many passwords are being checked there");
+        }
+        try (RemoteImap imap = new RemoteImap(ImportAccount.server(node.image(), account.server()))) {
+            imap.logIn(new RemoteCredentials("", account.login(), password));
+            imap.logOut();
+        } finally {
+            checks.release();
+        }
+    }
+
+    private boolean isKnown(User user, String password) {
+        return !user.passwordHash().isEmpty()
+                && hashes.verify(
+                        StoredPassword.parse(user.passwordHash()),
+                        SaslPrep.prepare(password).orElse(password));
+    }
+
+    private void keep(User user, ImportAccount checked, String password) {
+        ClusterImage image = node.image();
+        RemoteServer server = ImportAccount.server(image, checked.server());
+        try {
+            if ((server.masterUser().isEmpty() || !server.pop3().isEmpty())
+                    && ImportAccount.of(image, user).equals(Optional.of(checked))
+                    && !own(node, user, checked)
+                            .map(RemoteCredentials::password)
+                            .equals(Optional.of(password))) {
+                node.submit(new UpdateRegistry(checked.writes(image, user, node.seal(password)), ""));
+            }
+        } catch (IOException e) {
+            LOG.info("The old password of {} is kept at a later log-in: {}", user.address(), e.getMessage());
+        }
+    }
+
+    /// The master user's, or the user's own.
+    static Optional<RemoteCredentials> credentials(ImportNode node, User user, ImportAccount account)
+            throws IOException {
+        ClusterImage image = node.image();
+        String master = ImportAccount.secret(image, ImportAccount.SERVERS, account.server());
+        return master.isEmpty()
+                ? own(node, user, account)
+                : Optional.of(
+                        ImportAccount.server(image, account.server()).asMaster(account.login(), node.open(master)));
+    }
+
+    static Optional<RemoteCredentials> own(ImportNode node, User user, ImportAccount account) throws IOException {
+        String sealed = node.image()
+                .registry()
+                .get(ImportAccount.TABLE, user.storedAs())
+                .filter(entry -> ImportAccount.of(entry).server().equals(account.server()))
+                .map(Registry.Entry::secret)
+                .orElse("");
+        return sealed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RemoteCredentials("", account.login(), node.open(sealed)));
+    }
+
+    /// What becomes of a right log-in; empty if the mailbox is here. One during a move waits for its end.
+    public Optional<Login.Outcome> route(User user, String signature, Login.Attempt attempt) {
+        long begun = System.nanoTime();
+        Stage stage = ImportAccount.stage(node.image(), user);
+        for (; stage != stage.settled(); stage = ImportAccount.stage(node.image(), user)) {
+            if (System.nanoTime() - begun > MOVE_AWAITED.toNanos()) {
+                return Optional.of(new Login.Unavailable("This mailbox is being moved, try again"));
+            }
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
+        return stage.servedHere()
+                ? Optional.empty()
+                : Optional.of(new Login.Proxy(
+                        user.address(), signature, protocol -> open(user, protocol, attempt), () -> stillThere(user)));
+    }
+
+    private boolean stillThere(User user) {
+        ClusterImage image = node.image();
+        User now = image.directory().users().get(user.address());
+        return now != null
+                && now.enabled()
+                && now.generation() <= user.generation()
+                && ImportAccount.stage(image, user) == Stage.OLD_SERVER;
+    }
+
+    private ImportAccount account(User user) throws IOException {
+        return ImportAccount.of(node.image(), user)
+                .orElseThrow(() -> new IOException("the old server was forgotten just now"));
+    }
+
+    private Upstream open(User user, String protocol, Login.Attempt attempt) throws IOException {
+        ImportAccount account = account(user);
+        RemoteServer server = ImportAccount.server(node.image(), account.server());
+        // A token or an app password means nothing there.
+        Optional<RemoteCredentials> typed = attempt.credentials().secret() instanceof Secret.Password(String password)
+                        && (user.ldap().isPresent() ? server.masterUser().isEmpty() : isKnown(user, password))
+                ? Optional.of(new RemoteCredentials("", account.login(), password))
+                : Optional.empty();
+        RemoteCredentials who = typed.isPresent()
+                ? typed.get()
+                : credentials(node, user, account)
+                        .orElseThrow(() -> new IOException("no password for the old server is known"));
+        Upstream upstream = protocol.equals("imap") ? imap(server, who, attempt.tag()) : pop3(server, who);
+        typed.ifPresent(right -> keep(user, account, right.password()));
+        return upstream;
+    }
+
+    private static Upstream imap(RemoteServer server, RemoteCredentials who, String tag) throws IOException {
+        RemoteImap imap = new RemoteImap(server);
+        try {
+            imap.logIn(who);
+            imap.connection().silenceLimit(IDLE_MAX);
+            return new Session(
+                    imap.connection(),
+                    tag + " OK [CAPABILITY " + imap.capabilities().replaceAll("[^ -~]|]", "") + "] Logged in");
+        } catch (IOException e) {
+            imap.close();
+            throw e;
+        }
+    }
+
+    private static Upstream pop3(RemoteServer server, RemoteCredentials who) throws IOException {
+        if (server.pop3().isEmpty()) {
+            throw new IOException("the old server's POP3 is not known; name it by 'posthouse user point --pop3'");
+        }
+        who.check();
+        RemoteConnection connection =
+                new RemoteConnection(RemoteUrl.parse("pop3", server.pop3()), server.authorities());
+        try (SocketDeadline deadline = new SocketDeadline(RemoteConnection.LOGIN_WITHIN, connection)) {
+            connection.connect();
+            expectPositive(connection);
+            if (!connection.secure()) {
+                connection.send("STLS");
+                connection.upgrade(connection.line().startsWith("+OK"));
+            }
+            for (String line : who.actingFor().isEmpty()
+                    ? List.of("USER " + who.name(), "PASS " + who.password())
+                    : List.of("AUTH PLAIN", who.plain())) {
+                connection.write((line + "\r\n").getBytes(UTF_8));
+                expectPositive(connection);
+            }
+            connection.silenceLimit(IDLE_MAX);
+            deadline.cancel();
+            return new Session(connection, "+OK Logged in");
+        }
+    }
+
+    private static void expectPositive(RemoteConnection connection) throws IOException {
+        String line = connection.line();
+        if (!line.startsWith("+")) {
+            throw new RemoteRefusal("it refuses the log-in: " + LogText.quoted(line));
+        }
+    }
+
+    private record Session(RemoteConnection connection, String answer) implements Upstream {
+        @Override
+        public int read(byte[] into) throws IOException {
+            return connection.read(into, 0, into.length);
+        }
+
+        @Override
+        public void write(byte[] bytes) throws IOException {
+            connection.write(bytes);
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package org.posthouse.migration;
+
+import java.util.List;
+
+/// How an old server is used. Its entry in the registry has the master's password as its secret.
+///
+/// @param authorities whose certificates are trusted, in base64; none for the system's
+/// @param masterUser who may log in for everybody, or `""`; with `%u` or `%n` in it, the whole login name for that
+/// @param pop3 the URL of its POP3, or `""`
+/// @param excluded folders that are left out, with those below them
+/// @param connections how many accounts each node copies at once
+public record RemoteServer(
+        String url,
+        List<String> authorities,
+        String masterUser,
+        String pop3,
+        Labels labels,
+        List<String> excluded,
+        int connections) {
+    /// What becomes of Gmail's labels.
+    public enum Labels {
+        /// One copy, in the first folder that shows it, with its labels as keywords.
+        KEYWORDS,
+        /// A copy in the folder of each label.
+        FOLDERS
+    }
+
+    /// With nothing set.
+    public static RemoteServer at(String url) {
+        return new RemoteServer(url, List.of(), "", "", Labels.KEYWORDS, List.of(), 4);
+    }
+
+    /// A pattern with a name for `%u`, and its part before `@` for `%n`.
+    public static String expand(String pattern, String name) {
+        return pattern.replace("%n", name.split("@", -1)[0]).replace("%u", name);
+    }
+
+    RemoteCredentials asMaster(String login, String password) {
+        String name = expand(masterUser, login);
+        return new RemoteCredentials(name.equals(masterUser) ? login : "", name, password);
+    }
+}

@@ -1,0 +1,37 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.posthouse.wire.LogText;
+
+/// The old server wants to be asked later.
+final class RemoteThrottled extends IOException {
+    private static final long serialVersionUID = 1;
+
+    /// RFC 5530's codes, and Gmail's and Exchange's words.
+    private static final Pattern SIGNS = Pattern.compile("(?i)\\[(LIMIT|UNAVAILABLE|INUSE|THROTTLED)]|is throttled"
+            + "|bandwidth limits|too many simultaneous|server unavailable|authenticated but not connected");
+
+    private static final Pattern BACKOFF = Pattern.compile("(?i)backoff time: (\\d{1,7}) milli");
+
+    private RemoteThrottled(String text) {
+        super("it throttles: " + LogText.quoted(text));
+    }
+
+    /// Throws if the text of a status response says so.
+    static void check(String text) throws RemoteThrottled {
+        if (SIGNS.matcher(text).find()) {
+            throw new RemoteThrottled(text);
+        }
+    }
+
+    /// How long it said to wait.
+    Optional<Duration> backoff() {
+        return BACKOFF.matcher(getMessage())
+                .results()
+                .findFirst()
+                .map(said -> Duration.ofMillis(Long.parseLong(said.group(1))));
+    }
+}

@@ -1,0 +1,31 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.posthouse.mailstore.UserMail;
+
+/// What the parts of one pass over an account share.
+///
+/// @param gmailIds of the messages that a folder has shown so far
+record SyncPass(
+        RemoteImap imap,
+        RemoteServer server,
+        UserMail mail,
+        SyncState state,
+        SyncMode mode,
+        ImportProgress progress,
+        Set<String> gmailIds) {
+    /// The messages of a folder here.
+    List<UserMail.Message> messages(FolderLink link, Predicate<UserMail.Message> wanted) throws IOException {
+        List<UserMail.Message> all = new ArrayList<>();
+        for (var page = mail.messages(link.localId(), 0);
+                !page.isEmpty();
+                page = mail.messages(link.localId(), page.getLast().uid())) {
+            page.stream().filter(wanted).forEach(all::add);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,295 @@
+package org.posthouse.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.net.ServerSocketFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.StoreMemory;
+import org.posthouse.mailstore.StoreService;
+import org.posthouse.mailstore.UserMail;
+
+class AccountSyncTest {
+    private static final StoreMemory MEMORY = new StoreMemory();
+    private static StoreService store;
+
+    private final FakeImap old = new FakeImap(ServerSocketFactory.getDefault());
+    private final FakeImap.Folder inbox = old.folder("INBOX");
+    private final LocalMail here = new LocalMail(UserMail.local(store, UUID.randomUUID() + "@example.org"));
+    private final List<Duration> pauses = new ArrayList<>();
+    private RemoteServer server = RemoteServer.at(old.url());
+
+    AccountSyncTest() throws IOException {}
+
+    @BeforeAll
+    static void open(@TempDir Path folder) {
+        store = LocalMail.open(folder, MEMORY);
+    }
+
+    @AfterAll
+    static void close() {
+        store.group().close();
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        old.close();
+    }
+
+    private ImportReport sync(SyncMode mode) throws IOException {
+        ImportProgress progress = new ImportProgress();
+        old.bodiesSent.set(0);
+        old.commands.clear();
+        new AccountSync(server, "ann", here.mail(), progress, pauses::add)
+                .run(new RemoteCredentials("", "ann", "secret"), mode);
+        return progress.report(0, ImportReport.State.DONE, "");
+    }
+
+    private void assertSame() throws IOException {
+        assertThat(here.all()).containsExactlyInAnyOrderElementsOf(old.all());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " CONDSTORE"})
+    void aSecondImportBringsOnlyWhatChanged(String extension) throws IOException {
+        old.extensions = extension;
+        inbox.put(3, "same")
+                .put(30, "same", "\\Seen")
+                .put(31, "x".repeat(700_000), "$Work", "\\Flagged")
+                .next
+                .set(40);
+        old.folder("Sent Items").put(7, "sent");
+        sync(SyncMode.COPY);
+        assertSame();
+        assertThat(here.folder("INBOX")).extracting("uidValidity", "uidNext").containsExactly(14L, 40L);
+        assertThat(here.mail().folders())
+                .filteredOn(each -> each.specialUse().equals("\\Sent"))
+                .extracting(UserMail.Folder::name)
+                .containsExactly("Sent Items");
+        assertThat(here.mail().messages(here.folder("INBOX").id(), 0))
+                .allMatch(each -> each.stamp().equals(new Action.Stamp(1_296_700_506, 90)));
+
+        inbox.put(3, "same", "\\Answered").put(44, "new").mail.remove(31L);
+        assertThat(sync(SyncMode.COPY))
+                .extracting("copied", "flagged", "removed", "done")
+                .containsExactly(1L, 1L, 1L, 4L);
+        assertSame();
+        assertThat(old.bodiesSent).hasValue(1);
+        if (!extension.isEmpty()) {
+            assertThat(old.commands).noneMatch(each -> each.startsWith("EXAMINE \"Sent"));
+            assertThat(here.folder("INBOX").highestModSeq()).isGreaterThan(inbox.modSeq.get());
+        }
+    }
+
+    @Test
+    void whatTheUserDidHereStays() throws IOException {
+        inbox.put(1, "a").put(2, "b").put(3, "c");
+        sync(SyncMode.COPY);
+        here.flag("INBOX", 1, "\\Seen");
+        here.remove("INBOX", 2);
+        here.add("INBOX", "mine");
+        inbox.put(1, "a", "\\Flagged").put(4, "theirs").mail.remove(3L);
+        assertThat(sync(SyncMode.COPY_KEEPING).notes()).anyMatch(note -> note.contains("download it again"));
+        assertThat(here.all())
+                .containsExactly("INBOX 1 a \\Seen \\Flagged", "INBOX 3 c", "INBOX 4 mine", "INBOX 5 theirs");
+        assertThat(here.folder("INBOX").uidValidity()).isGreaterThan(14);
+    }
+
+    @Test
+    void foldersAreRenamedAndDeleted() throws IOException {
+        old.folder("A").put(1, "a");
+        old.folder("A/Below").put(1, "below");
+        old.folder("Gone").put(1, "gone");
+        sync(SyncMode.COPY);
+        old.folders.put("Z", old.folders.remove("A"));
+        old.folders.put("Z/Below", old.folders.remove("A/Below"));
+        old.folders.remove("Gone");
+        old.folder("New").put(1, "other");
+        assertThat(sync(SyncMode.COPY).copied()).isOne();
+        assertSame();
+        assertThat(here.mail().folders()).extracting(UserMail.Folder::name).doesNotContain("A", "Gone");
+    }
+
+    @Test
+    void withoutUidsMessagesAreKnownByContent() throws IOException {
+        here.add("INBOX", "twin");
+        inbox.put(1, "twin").put(2, "twin").put(3, "goes");
+        assertThat(sync(SyncMode.COPY).copied()).isEqualTo(2);
+        inbox.mail.clear();
+        inbox.validity = 15;
+        inbox.put(1, "news").put(2, "twin", "\\Seen").put(3, "twin");
+        sync(SyncMode.COPY);
+        assertThat(here.all()).containsExactly("INBOX 1 twin \\Seen", "INBOX 2 twin", "INBOX 4 news");
+    }
+
+    @Test
+    void namesLoseTheirPrefixAndSeparator() throws IOException {
+        old.extensions = " NAMESPACE";
+        old.separator = ".";
+        old.once("NAMESPACE", usual -> "* NAMESPACE ((\"INBOX.\" \".\")) NIL ((\"shared.\" \".\"))\r\n" + usual);
+        Stream.of("INBOX.B&APw-ro.1/2", "INBOX.B&APw-ro.1_2", "INBOX.R&D", "INBOX.Calendar.Old", "shared.All")
+                .forEach(name -> old.folder(name).put(1, "m"));
+        server = new RemoteServer(old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of("calendar"), 1);
+        sync(SyncMode.COPY);
+        assertThat(here.all()).containsExactly("Büro/1_2 1 m", "Büro/1_2 2 1 m", "R&D 1 m");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            $ NO [LIMIT] slow down~                                                  | 1000
+            $ BAD Request is throttled. Suggested Backoff Time: 299961 milliseconds~ | 299961
+            * 2 FETCH (UID 2 BODY[] {0}~)~* 3 FETCH (UID 3 BODY[] {1}~c)~$ OK Success [THROTTLED]~ | 1000
+            * 2 FETCH (UID 2 BODY[] {500}~b* BYE Connection closed. 14~<hang up>     | 1000
+            * 2 FETCH (UID 2 BODY[] {4}~b* BYE Connection closed. 14~<hang up>       | 1000
+            """)
+    void throttlingIsWaitedOut(String instead, long millis) throws IOException {
+        inbox.put(1, "a").put(2, "bbbb").put(3, "c");
+        old.once(
+                "BODY.PEEK", usual -> usual.substring(0, usual.indexOf("* 1 FETCH", 1)) + instead.replace("~", "\r\n"));
+        assertThat(sync(SyncMode.COPY).problems()).isEmpty();
+        assertSame();
+        assertThat(pauses).containsExactly(Duration.ofMillis(millis));
+        assertThat(old.commands.stream()
+                        .filter(each -> each.contains("BODY.PEEK"))
+                        .skip(1)
+                        .findFirst()
+                        .orElseThrow())
+                .startsWith("UID FETCH 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"$ NO The requested message could not be converted\r\n", "* BYE Internal error\r\n<hang up>"})
+    void aBrokenMessageIsNamedAndTriedAgainNextTime(String instead) throws IOException {
+        old.extensions = " CONDSTORE";
+        inbox.put(1, "broken").put(2, "b");
+        old.script = (_, usual) -> usual.contains("broken") ? instead : usual;
+        assertThat(sync(SyncMode.COPY).problems()).singleElement().asString().startsWith("INBOX, UID 1 cannot be read");
+        assertThat(here.all()).containsExactly("INBOX 2 b");
+        old.script = (_, usual) -> usual;
+        assertThat(sync(SyncMode.COPY).copied()).isOne();
+    }
+
+    @Test
+    void aMessageExpungedMeanwhileIsNoProblem() throws IOException {
+        LongStream.rangeClosed(1, 1_200).forEach(uid -> inbox.put(uid, "m" + uid));
+        old.once("1:*", usual -> {
+            inbox.mail.remove(500L);
+            return usual;
+        });
+        assertThat(sync(SyncMode.COPY).problems()).isEmpty();
+        assertSame();
+    }
+
+    @Test
+    void aShortListDeletesNothing() throws IOException {
+        old.folder("A").put(1, "a");
+        sync(SyncMode.COPY);
+        old.once("1:*", _ -> "$ OK done\r\n");
+        assertThat(sync(SyncMode.COPY).problems()).containsExactly("A: the server lists 0 of its 1 messages");
+        old.script = (command, usual) -> command.startsWith("LIST") ? "$ OK done\r\n" : usual;
+        assertThatThrownBy(() -> sync(SyncMode.COPY)).hasMessageContaining("lacks INBOX");
+        assertSame();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "KEYWORDS, INBOX 1 both My_work;All Mail 1 archived",
+        "FOLDERS, INBOX 1 both;All Mail 1 archived;My work 1 both"
+    })
+    void gmailsLabelsAreAsChosen(RemoteServer.Labels labels, String expected) throws IOException {
+        old.extensions = " X-GM-EXT-1";
+        inbox.put(1, "both");
+        old.folder("My work").put(1, "both");
+        old.folder("[Gmail]").attributes = "\\Noselect";
+        old.folder("[Gmail]/Starred").put(1, "both").attributes = "\\Flagged";
+        old.folder("[Gmail]/All Mail").put(1, "both").put(2, "archived").attributes = "\\All";
+        server = new RemoteServer(old.url(), List.of(), "", "", labels, List.of(), 1);
+        sync(SyncMode.COPY);
+        assertThat(sync(SyncMode.COPY).copied()).isZero();
+        assertThat(here.all()).containsExactly(expected.split(";"));
+    }
+
+    @Test
+    void gmailsFolderLimitIsNamed() throws IOException {
+        old.extensions = " X-GM-EXT-1";
+        LongStream.rangeClosed(1, 1_000).forEach(uid -> inbox.put(uid, "m" + uid));
+        sync(SyncMode.COPY);
+        inbox.put(1_001, "new").mail.remove(1L);
+        assertThat(sync(SyncMode.COPY).problems()).singleElement().asString().contains("Folder size limits");
+        assertThat(here.folder("INBOX").messages()).isEqualTo(1_001);
+    }
+
+    @Test
+    void goingBackTakesAllChangesAlongOnce() throws IOException {
+        inbox.put(1, "a").put(2, "b");
+        old.folder("A").put(1, "renamed");
+        old.folder("B").put(1, "deleted");
+        sync(SyncMode.CUT_OVER);
+        here.flag("INBOX", 1, "\\Seen", "$Work");
+        here.remove("INBOX", 2);
+        here.add("INBOX", "came and went");
+        here.remove("INBOX", 3);
+        here.add("INBOX", "new");
+        here.add("Made", "made");
+        here.mail().execute(new Action.Rename(here.mail().user(), "A", "C"));
+        here.mail().execute(new Action.Delete(here.mail().user(), "B"));
+        sync(SyncMode.FOLLOW_UP);
+        old.once("{3}", _ -> FakeImap.HANG_UP);
+        sync(SyncMode.RETURN);
+        assertThat(pauses).hasSize(1);
+        assertThat(old.all()).containsExactly("C 1 renamed", "INBOX 1 a \\Seen $Work", "INBOX 4 new", "Made 1 made");
+        assertThat(sync(SyncMode.REMOTE))
+                .extracting("copied", "sent", "removed")
+                .containsOnly(0L);
+        assertSame();
+    }
+
+    @Test
+    void noUidMeansAnotherMessageAfterGoingBack() throws IOException {
+        inbox.put(1, "a");
+        sync(SyncMode.CUT_OVER);
+        here.add("INBOX", "here");
+        inbox.put(2, "late");
+        sync(SyncMode.FOLLOW_UP);
+        assertThat(here.all()).containsExactly("INBOX 1 a", "INBOX 2 here", "INBOX 3 late");
+        assertThat(here.folder("INBOX").uidValidity()).isEqualTo(14);
+        sync(SyncMode.RETURN);
+        assertThat(old.all()).containsExactly("INBOX 1 a", "INBOX 4 here", "INBOX 5 late");
+    }
+
+    @Test
+    void aWrongPasswordIsTriedOnce() {
+        old.password = "other";
+        assertThatThrownBy(() -> sync(SyncMode.COPY)).hasMessageContaining("refuses the log-in of ann");
+        assertThat(pauses).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Old.Example.ORG., imaps://old.example.org:993",
+        "old:143, imap://old:143",
+        "IMAP://[::1]/, imap://[::1]:143",
+        "imaps://bücher.example:9, imaps://xn--bcher-kva.example:9"
+    })
+    void urlsAreReadAsPeopleWriteThem(String typed, String meant) throws IOException {
+        assertThat(RemoteUrl.parse("imap", typed)).hasToString(meant);
+        assertThatThrownBy(() -> RemoteUrl.parse("imap", "ann:secret@" + typed)).hasMessageNotContaining("secret");
+    }
+}

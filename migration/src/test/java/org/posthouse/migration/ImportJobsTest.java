@@ -1,0 +1,282 @@
+package org.posthouse.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.Change;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Coordinator;
+import org.posthouse.cluster.Decision;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Event;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.LoginOffer;
+import org.posthouse.cluster.Reply;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.directory.ProviderTls;
+import org.posthouse.directory.StoredPassword;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreMemory;
+import org.posthouse.mailstore.StoreService;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.ImportAccount.Stage;
+import org.posthouse.migration.ImportAccount.Task;
+import org.posthouse.session.Login;
+import org.posthouse.session.Upstream;
+import org.posthouse.wire.Authority;
+import org.posthouse.wire.Sasl;
+import org.posthouse.wire.Secret;
+
+/// Moves, on one store and an image with the real decisions.
+class ImportJobsTest implements ImportNode {
+    private static final StoreMemory MEMORY = new StoreMemory();
+    private static StoreService store;
+
+    private final String address = UUID.randomUUID() + "@example.org";
+    private final FakeImap old = new FakeImap(ServerSocketFactory.getDefault());
+    private final LocalMail here = new LocalMail(UserMail.local(store, address));
+    private final PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
+    private final RemoteLogins logins = new RemoteLogins(this, hashes);
+    private final Queue<Runnable> started = new ArrayDeque<>();
+    private Instant now = Instant.parse("2026-06-01T12:00:00Z");
+    private ImportJobs jobs = new ImportJobs(this, () -> now, started::add);
+    private volatile ClusterImage image;
+
+    ImportJobsTest() throws IOException {
+        var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
+        image = new FirstPlan(
+                        "id",
+                        "test",
+                        List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, "")),
+                        List.of(new FirstPlan.PlannedServer("vs1", storage)),
+                        List.of("example.org"))
+                .image(0);
+        image = image.apply(new Change(
+                        image.version(), 0, List.of(new Event.UserPut(new User(address, "", "vs1", true, 0)))))
+                .image();
+        old.folder("INBOX").put(1, "a");
+    }
+
+    @BeforeAll
+    static void open(@TempDir Path folder) {
+        store = LocalMail.open(folder, MEMORY);
+    }
+
+    @AfterAll
+    static void close() {
+        store.group().close();
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        old.close();
+    }
+
+    @Test
+    void passwordAndMailFollowTheUser() throws IOException {
+        old.password = "sécret";
+        point(RemoteServer.at(old.url()), Optional.empty());
+        assertThat(LoginOffer.of(image).scram()).isFalse();
+        here.add("INBOX", "early");
+        assertThat(after(Duration.ofMinutes(1)).notes())
+                .singleElement()
+                .asString()
+                .contains("New mail may be waiting");
+        assertThat(logins.verify(user(), "wrong")).isEmpty();
+        assertThat(logins.verify(user(), "sécret\r\nx LOGOUT")).isEmpty();
+        assertThat(logins.verify(user(), "sécret")).isPresent();
+        after(Duration.ZERO);
+        assertThat(old.all()).containsExactly("INBOX 1 a", "INBOX 2 early");
+
+        Login.Proxy proxy = (Login.Proxy) route().orElseThrow();
+        try (Upstream upstream = proxy.upstream().open("imap")) {
+            assertThat(upstream.answer()).isEqualTo("t OK [CAPABILITY IMAP4rev1 UIDPLUS] Logged in");
+        }
+        assertThat(proxy.current().getAsBoolean()).isTrue();
+        ask(Task.MOVE_IN, false);
+        assertThat(proxy.current().getAsBoolean()).isFalse();
+        assertThat(route()).isEmpty();
+        assertThat(logins.checks(user())).isFalse();
+        assertThat(hashes.verify(StoredPassword.parse(user().passwordHash()), "sécret"))
+                .isTrue();
+
+        old.folder("INBOX").put(3, "late").mail.remove(1L);
+        after(Duration.ofMinutes(1));
+        assertThat(here.all()).containsExactly("INBOX 1 early", "INBOX 2 a", "INBOX 3 late");
+        now = now.plus(ImportAccount.WAY_BACK);
+        assertThatThrownBy(() -> ask(Task.MOVE_BACK, false)).hasMessageContaining("more than a week");
+        after(Duration.ZERO);
+        jobs.tick();
+        assertThat(image.registry().tables().values()).allMatch(Map::isEmpty);
+    }
+
+    @Test
+    void aMoveThatWouldLeaveMailBehindIsUndone() throws IOException {
+        point(RemoteServer.at(old.url()), Optional.of(seal("secret")));
+        old.script = (command, usual) ->
+                stage() == Stage.MOVING_IN && command.startsWith("EXAMINE") ? "$ NO damaged\r\n" : usual;
+        assertThat(ask(Task.MOVE_IN, false).state()).isEqualTo(ImportReport.State.FAILED);
+        assertThat(stage()).isEqualTo(Stage.OLD_SERVER);
+        assertThat(ask(Task.MOVE_IN, true).state()).isEqualTo(ImportReport.State.INCOMPLETE);
+        here.add("INBOX", "new");
+        old.script = (command, usual) -> command.startsWith("APPEND") ? "$ NO [OVERQUOTA] full\r\n" : usual;
+        assertThat(ask(Task.MOVE_BACK, false).problems())
+                .singleElement()
+                .asString()
+                .contains("OVERQUOTA");
+        assertThat(stage()).isEqualTo(Stage.MOVED_IN);
+    }
+
+    @Test
+    void theNextOwnerFinishesACutOverAndNoOtherRepeatsIt() throws IOException {
+        point(RemoteServer.at(old.url()), Optional.of(seal("secret")));
+        AtomicBoolean lost = new AtomicBoolean();
+        old.script = (_, usual) -> {
+            if (stage() == Stage.MOVING_IN && !lost.getAndSet(true)) {
+                old.folder("INBOX").put(2, "last");
+                store.proposeOpen(99).join();
+            }
+            return usual;
+        };
+        submit(new UpdateRegistry(new ImportRequests(image, now).ask(user(), Task.MOVE_IN, false), ""));
+        jobs.tick();
+        started.remove().run();
+        started.clear();
+        assertThat(stage()).isEqualTo(Stage.MOVING_IN);
+        for (int owner = 2; owner <= 3; owner++) {
+            jobs = new ImportJobs(this, () -> now, started::add);
+            assertThat(after(Duration.ZERO)).extracting("state", "copied").containsExactly(ImportReport.State.DONE, 1L);
+        }
+        assertThat(stage()).isEqualTo(Stage.MOVED_IN);
+        assertThat(here.all()).isEqualTo(old.all());
+    }
+
+    @Test
+    void aPasswordGoesOnlyToTheServerThatItIsFor(@TempDir Path folder) throws Exception {
+        Authority.create(folder.resolve("ca"), "test")
+                .issueServer(List.of("localhost"), folder.resolve("key"), folder.resolve("chain"));
+        List<String> trusted = ProviderTls.authorities(folder.resolve("ca").resolve(Authority.CERTIFICATE_FILE));
+        KeyStore keys = KeyStore.getInstance("JKS");
+        keys.load(null, null);
+        var pem = new com.unboundid.util.ssl.PEMFileKeyManager(
+                folder.resolve("chain").toFile(), folder.resolve("key").toFile());
+        keys.setKeyEntry("own", pem.getPrivateKey(null), new char[0], pem.getCertificateChain(null));
+        KeyManagerFactory managers = KeyManagerFactory.getInstance("SunX509");
+        managers.init(keys, new char[0]);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(managers.getKeyManagers(), null, null);
+        try (FakeImap other = new FakeImap(tls.getServerSocketFactory())) {
+            String url = other.url().replace("imap:", "imaps:");
+            assertThat(point(RemoteServer.at(url), Optional.of(seal("secret"))).reason())
+                    .contains("no trusted authority");
+            assertThat(point(
+                                    new RemoteServer(url, trusted, "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1),
+                                    Optional.empty())
+                            .reason())
+                    .contains("No subject alternative names");
+            assertThat(other.commands).isEmpty();
+        }
+        assertThat(point(RemoteServer.at(old.url()), Optional.empty()).state()).isEqualTo(ImportReport.State.DONE);
+        assertThat(old.commands).noneMatch(each -> each.startsWith("LOGIN"));
+    }
+
+    private ImportReport point(RemoteServer server, Optional<String> password) throws IOException {
+        ImportRequests requests = new ImportRequests(image, now);
+        submit(new UpdateRegistry(requests.attach(user(), server.url(), Optional.empty(), password, Task.CHECK), ""));
+        submit(UpdateRegistry.of("", requests.server(server, Optional.empty())));
+        return after(Duration.ZERO);
+    }
+
+    private ImportReport ask(Task task, boolean force) throws IOException {
+        submit(new UpdateRegistry(new ImportRequests(image, now).ask(user(), task, force), ""));
+        return after(Duration.ZERO);
+    }
+
+    /// Runs all jobs that are due then.
+    private ImportReport after(Duration time) {
+        now = now.plus(time);
+        jobs.tick();
+        while (!started.isEmpty()) {
+            started.remove().run();
+        }
+        return jobs.report(address).orElse(null);
+    }
+
+    private Optional<Login.Outcome> route() {
+        return logins.route(
+                user(),
+                "",
+                new Login.Attempt(
+                        "t", new Sasl.Credentials(address, new Secret.Password("an app password")), null, true));
+    }
+
+    private User user() {
+        return image.directory().users().get(address);
+    }
+
+    private Stage stage() {
+        return ImportAccount.stage(image, user());
+    }
+
+    @Override
+    public ClusterImage image() {
+        return image;
+    }
+
+    @Override
+    public Reply submit(Command command) {
+        Decision decision = Coordinator.decide(image, command, 0);
+        assertThat(decision.reply().accepted()).as(decision.reply().message()).isTrue();
+        image = image.apply(new Change(image.version(), 0, decision.events())).image();
+        return decision.reply();
+    }
+
+    @Override
+    public boolean coordinates() {
+        return true;
+    }
+
+    @Override
+    public Optional<MailStore> store(String virtualServer) {
+        return Optional.of(store);
+    }
+
+    @Override
+    public boolean hasSessions(String user) {
+        return false;
+    }
+
+    @Override
+    public String seal(String secret) {
+        return new StringBuilder(secret).reverse().toString();
+    }
+
+    @Override
+    public String open(String sealed) {
+        return seal(sealed);
+    }
+}
