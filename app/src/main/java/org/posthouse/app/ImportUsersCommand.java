@@ -79,8 +79,13 @@ final class ImportUsersCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         UserTable.Table table = UserFile.read(file);
+        // Over HTTP, a preview that compares would let an administrator guess the passwords of those above them.
         var options = new UserImport.Options(
-                virtualServer, quota, domain, replacePasswords ? Existing.OVERWRITTEN : Existing.CHANGED);
+                virtualServer,
+                quota,
+                domain,
+                replacePasswords ? Existing.OVERWRITTEN : Existing.CHANGED,
+                RemoteCall.current().isEmpty());
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             UserImport users = new UserImport(control.image(), table.rows(), options);
             Report report = report(table, users);

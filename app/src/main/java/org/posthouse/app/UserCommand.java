@@ -144,7 +144,7 @@ final class UserCommand extends OperatorCommand {
         UserImport users = new UserImport(
                 control.image(),
                 table.rows(),
-                new UserImport.Options(virtualServer, quota, Optional.empty(), UserImport.Existing.REFUSED));
+                new UserImport.Options(virtualServer, quota, Optional.empty(), UserImport.Existing.REFUSED, false));
         if (!users.bad().isEmpty()) {
             throw new IOException("no user was added, because of " + from + ":\n  " + String.join("\n  ", users.bad()));
         }

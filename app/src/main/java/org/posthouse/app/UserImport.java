@@ -39,7 +39,13 @@ final class UserImport {
     /// @param virtualServer for new users without one; empty for the one with the fewest users
     /// @param quota likewise
     /// @param domain for names without one
-    record Options(Optional<String> virtualServer, ByteSize quota, Optional<String> domain, Existing existing) {}
+    /// @param comparePasswords whether a password that is already set counts as no change
+    record Options(
+            Optional<String> virtualServer,
+            ByteSize quota,
+            Optional<String> domain,
+            Existing existing,
+            boolean comparePasswords) {}
 
     /// @param action `add`, `change`, `unchanged` or `error`
     record Outcome(int line, String address, String action, List<String> details) {}
@@ -180,7 +186,8 @@ final class UserImport {
             Optional<String> plain = ImportedHash.plain(given);
             if (plain.isPresent() || (row.has(Column.PASSWORD) && !ImportedHash.resembles(given))) {
                 String prepared = StoredPassword.prepare(plain.orElse(given));
-                password = StoredPassword.parse(old).fits(prepared) ? "" : prepared;
+                password =
+                        options.comparePasswords() && StoredPassword.parse(old).fits(prepared) ? "" : prepared;
                 return;
             }
             String stored = ImportedHash.stored(given);
@@ -209,6 +216,11 @@ final class UserImport {
             if (password.isEmpty() && hash.isEmpty()) {
                 if (options.existing() == Existing.REFUSED) {
                     throw new IllegalArgumentException("the password of " + address + " is missing");
+                }
+                // Such as "Total" below a spreadsheet's last row.
+                if (!row.cell(Column.ADDRESS).contains("@") && !row.cells().containsKey(Column.PASSWORD_HASH)) {
+                    throw new IllegalArgumentException(
+                            "no user " + address + "; a new one needs a password or a full address");
                 }
                 passwordless.add(row.line());
             }

@@ -1,5 +1,6 @@
 package org.posthouse.app;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -169,6 +170,10 @@ final class UserTable {
             return cell;
         }
         String text = Csv.unguarded(cell).replace('\u00a0', ' ').strip();
+        if (column == Column.QUOTA
+                && text.matches("\\d([.,]\\d{1,15})?[Ee]\\+?\\d\\d?")) { // as Excel shows large numbers
+            text = new BigDecimal(text.replace(',', '.')).stripTrailingZeros().toPlainString();
+        }
         boolean unitInHeading = column == Column.QUOTA && text.matches("[\\d.,]+");
         return unitInHeading ? text + letters(heading).substring("quota".length()) : text;
     }

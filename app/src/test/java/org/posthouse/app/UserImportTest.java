@@ -29,6 +29,7 @@ class UserImportTest {
     static final String SSHA = "{SSHA}lsJkNWBbcAM3MPMOCyrNPdjLB8HGj5Nb";
 
     private ClusterImage image = UserTableTest.image("example.org");
+    private boolean comparePasswords = true;
 
     private boolean submit(Command command) {
         Decision decision = Coordinator.decide(image, command, 0);
@@ -41,7 +42,11 @@ class UserImportTest {
                 image,
                 UserFile.parse(text.replace("HASH", SSHA)).rows(),
                 new UserImport.Options(
-                        Optional.empty(), new ByteSize(0), Optional.empty(), UserImport.Existing.CHANGED));
+                        Optional.empty(),
+                        new ByteSize(0),
+                        Optional.empty(),
+                        UserImport.Existing.CHANGED,
+                        comparePasswords));
         if (users.bad().isEmpty()) {
             assertThat(submit(new ChangeDirectory(users.hashed()))).isTrue();
         }
@@ -59,11 +64,14 @@ class UserImportTest {
     @Test
     void changesOnlyWhatDiffers() {
         load("address,password,quota\nann,long enough,1G\nbob,HASH,1G");
-        assertThat(load("E-Mail;Password;Quota (MB);Active\nann;long enough;1024;TRUE\nbob;;2048;FALSE"))
+        assertThat(load("E-Mail;Password;Quota (MB);Active\nann;long enough;1024;TRUE\nbob;;2,048E+03;FALSE"))
                 .containsExactly("2 unchanged", "3 change quota 1 GB -> 2 GB; disabled");
         assertThat(image.directory().users().get("bob@example.org"))
                 .extracting(User::passwordHash, User::quotaBytes, User::enabled)
                 .containsExactly(SSHA, 2L << 30, false);
+        assertThat(load("address,quota\nTotal,3G").getFirst()).startsWith("2 error no user total@");
+        comparePasswords = false;
+        assertThat(load("address,password\nann,long enough")).containsExactly("2 change new password");
     }
 
     @Test
@@ -141,7 +149,7 @@ class UserImportTest {
             forward | nobody | no user
             """)
     void namesLineAndCause(String column, String cell, String why) {
-        assertThat(load("address," + column + "\nann," + cell).getFirst())
+        assertThat(load("address," + column + "\nann@example.org," + cell).getFirst())
                 .startsWith("2 error")
                 .contains(why);
     }

@@ -66,7 +66,7 @@ class UserTableTest {
 
     private static UserImport.Options adding(String quota) {
         return new UserImport.Options(
-                Optional.empty(), ByteSize.parse(quota), Optional.empty(), UserImport.Existing.REFUSED);
+                Optional.empty(), ByteSize.parse(quota), Optional.empty(), UserImport.Existing.REFUSED, false);
     }
 
     static ClusterImage image(String... domains) {
