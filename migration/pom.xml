@@ -10,6 +10,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>pop3</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>session</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.pff</groupId><artifactId>java-libpst</artifactId></dependency>

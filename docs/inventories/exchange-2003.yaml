@@ -33,3 +33,8 @@ virtual-servers:
     shared: {folder: "U:", file-system: ntfs, fencing: storage}
     mailboxes: 700
     size: 180 GB
+migration:
+  domains: [example.com]
+  imap: imaps://old.example.com
+  master-user: CORP/migrator/%n
+  users: users.ldif

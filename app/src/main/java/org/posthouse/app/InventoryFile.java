@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.cluster.Quorum;
+import org.posthouse.migration.MovePlan;
+import org.posthouse.migration.RemoteUrl;
 import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.ClusterFacts.ClusterService;
 import org.posthouse.support.ClusterFacts.Votes;
@@ -22,6 +24,7 @@ final class InventoryFile {
     private static final int NUMBER_MAX = 999_999_999;
 
     private final String file;
+    private MovePlan move = MovePlan.UNKNOWN;
 
     private InventoryFile(String file) {
         this.file = file;
@@ -33,6 +36,14 @@ final class InventoryFile {
     static ClusterFacts read(Path path) throws IOException {
         return new InventoryFile(String.valueOf(path.getFileName())).facts(YamlReader.read(path));
     }
+
+    /// The same with what it says of a move to Posthouse.
+    static WithMove readWithMove(Path path) throws IOException {
+        InventoryFile inventory = new InventoryFile(String.valueOf(path.getFileName()));
+        return new WithMove(inventory.facts(YamlReader.read(path)), inventory.move);
+    }
+
+    record WithMove(ClusterFacts facts, MovePlan move) {}
 
     /// Reads one from a text.
     static ClusterFacts read(String file, String text) throws IOException {
@@ -64,6 +75,7 @@ final class InventoryFile {
                 fields,
                 "virtual-servers",
                 servers.stream().map(ClusterFacts.ServerFacts::name).toList());
+        move = fields.part("migration", InventoryFile::move).orElse(move);
         fields.done();
         return new ClusterFacts(
                 head.get().name(),
@@ -77,6 +89,24 @@ final class InventoryFile {
                 servers,
                 List.of(),
                 Optional.empty());
+    }
+
+    private static MovePlan move(YamlFields fields) throws IOException {
+        Optional<String> imap = fields.text("imap");
+        Optional<RemoteUrl> url;
+        try {
+            url = imap.isPresent() ? Optional.of(RemoteUrl.parse("imap", imap.get())) : Optional.empty();
+        } catch (IOException e) {
+            throw fields.wrong("imap", e.getMessage());
+        }
+        return new MovePlan(
+                fields.texts("domains").orElse(List.of()),
+                url,
+                fields.text("smtp"),
+                fields.text("master-user"),
+                fields.text("login"),
+                fields.text("ca"),
+                fields.text("users"));
     }
 
     private Head head(YamlFields fields) throws IOException {

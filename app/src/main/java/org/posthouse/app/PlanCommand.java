@@ -1,9 +1,12 @@
 package org.posthouse.app;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.posthouse.migration.MovePlan;
 import org.posthouse.support.InventoryText;
 import org.posthouse.support.LayoutPlan;
 import picocli.CommandLine.Command;
@@ -16,8 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "plan",
         mixinStandardHelpOptions = true,
-        description = "Propose a cluster layout to replace an existing server or cluster, and show which failures it"
-                + " survives.")
+        description = "Propose a cluster layout to replace an existing server or cluster, show which failures it"
+                + " survives, and print the commands of the move.")
 final class PlanCommand implements Callable<Integer> {
     @Mixin
     private JsonOption json;
@@ -37,12 +40,17 @@ final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        LayoutPlan plan = LayoutPlan.of(InventoryFile.read(from));
+        InventoryFile.WithMove given = InventoryFile.readWithMove(from);
+        LayoutPlan plan = LayoutPlan.of(given.facts());
+        List<MovePlan.Step> steps = given.move().steps(plan.planned());
+        ObjectNode all = Reports.JSON.<ObjectNode>valueToTree(plan).putPOJO("steps", steps);
         PrintWriter out = spec.commandLine().getOut();
         out.print(
                 inventory
                         ? InventoryText.of(plan.planned())
-                        : json.wanted() ? Reports.JSON.writeValueAsString(plan) + "\n" : plan.text());
+                        : json.wanted()
+                                ? Reports.JSON.writeValueAsString(all) + "\n"
+                                : plan.text() + MovePlan.text(steps));
         out.flush();
         return 0;
     }

@@ -80,6 +80,19 @@ class ValidateCommandTest {
         assertThat(said.toString())
                 .contains("EVS1: owner n1, heir n4")
                 .contains("The loss of any one node is survived");
+        List<String> commands = said.toString()
+                .lines()
+                .filter(line -> line.startsWith("  posthouse "))
+                .map(line -> line.replaceAll("^ *posthouse | +(#|&&).*", ""))
+                .toList();
+        assertThat(commands)
+                .containsSubsequence(
+                        "setup --admit n4",
+                        "group create evs3",
+                        "user point --all --at imaps://old.example.com:993 --master-user CORP/migrator/%n",
+                        "user move-in --all");
+        commands.stream().map(line -> line.split(" ")).forEach(words -> Main.commandLineFor(words[0])
+                .parseArgs(words));
         assertThat(posthouse("plan", "--from", from, "--inventory")).isZero();
         Path plan = folder.resolve("plan.yaml");
         Files.writeString(plan, said.toString());

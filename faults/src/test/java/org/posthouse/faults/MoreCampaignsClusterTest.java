@@ -26,6 +26,7 @@ class MoreCampaignsClusterTest {
                 "kept-clients --rounds 3 --messages 100",
                 "majority",
                 "acme",
+                "move-in --users 4 --messages 4000",
                 "scanning --messages 500 --rate 40 --seconds 6",
                 "sites --nodes 1",
                 "leaving --small --rounds 3 --ways KILL,MOVE,DRAIN",

@@ -191,6 +191,11 @@ public final class Dovecot implements AutoCloseable {
         return lmtp;
     }
 
+    /// Holds `dovecot.conf`, and a folder for each user below `mail`.
+    public Path folder() {
+        return folder;
+    }
+
     /// Where it serves IMAP.
     public InetSocketAddress imap() {
         return imap;
