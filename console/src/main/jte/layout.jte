@@ -53,6 +53,7 @@
     <div class="actions" id="actions" data-live="${live ? "actions" : null}">${actions}</div>
   </div>
   <p id="connection" class="note warn" role="status"></p>
+  @if(!frame.warning().isEmpty())<p class="note warn">${frame.warning()}</p>@endif
   @if(!frame.notice().isEmpty())<p class="note good" role="status">${frame.notice()}</p>@endif
   <div id="page" data-live="${live ? "page" : null}">${body}</div>
 </main>

@@ -83,6 +83,11 @@ public final class Access {
         if (!remark.isEmpty()) {
             grant = Grant.NONE;
         }
+        if (!user.map(known -> Roles.confirmed(image, known)).orElse(Grant.ALL).equals(Grant.NONE)
+                && !Unconfirmed.list(image, now()).isEmpty()) {
+            remark = (remark + " A change of roles or rules undoes itself in a few minutes unless it is confirmed.")
+                    .strip();
+        }
         boolean lookOnly = !read.quorum() || sessions.inMemory(session);
         if (lookOnly) {
             grant = lookOnly(grant);

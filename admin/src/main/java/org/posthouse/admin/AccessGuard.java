@@ -22,7 +22,7 @@ public record AccessGuard(Access access) implements Guard {
         var entry = AuditEntry.begin(caller.name(), caller.client(), via, describe(operation, arguments));
         Audit audit = access.audit();
         var call = ScopedValue.where(GuardedCall.CURRENT, new GuardedCall(caller, entry, audit));
-        if (!operation.permission().audited()) {
+        if (!operation.permission().audited() || (caller.role() == Role.SELF && !operation.changes())) {
             return call.call(action::get);
         }
         if (access.reader.lost()) {
@@ -42,18 +42,12 @@ public record AccessGuard(Access access) implements Guard {
     }
 
     private static String describe(Operation operation, ObjectNode arguments) {
-        StringBuilder text = new StringBuilder(operation.name());
-        for (Operation.Parameter parameter : operation.parameters()) {
-            for (String value : parameter.values(arguments)) {
-                text.append(' ')
-                        .append(parameter.name())
-                        .append('=')
-                        .append(
-                                parameter.confidential()
-                                        ? AuditEntry.HIDDEN
-                                        : AuditEntry.argument(parameter.name(), value));
-            }
-        }
-        return text.toString();
+        return AuditEntry.command(
+                operation.name(),
+                operation.parameters().stream()
+                        .flatMap(parameter -> parameter.values(arguments).stream()
+                                .map(value ->
+                                        new AuditEntry.Argument(parameter.name(), value, parameter.confidential())))
+                        .toList());
     }
 }

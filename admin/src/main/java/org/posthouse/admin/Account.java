@@ -128,6 +128,20 @@ public final class Account {
                 own("recipient").put("id", id).put("kind", message.path("kind").asText()));
     }
 
+    /// What the user has deleted lately.
+    ///
+    /// @param filter options of `undelete list`
+    public JsonNode deleted(ObjectNode filter) {
+        return run("undelete list", filter.put("user", user.address()));
+    }
+
+    /// Brings it back, and says how much.
+    public String undelete(ObjectNode filter) {
+        return run("undelete restore", filter.put("user", user.address()))
+                .path("message")
+                .asText();
+    }
+
     private ObjectNode own(String parameter) {
         return Table.JSON.createObjectNode().put(parameter, user.address());
     }

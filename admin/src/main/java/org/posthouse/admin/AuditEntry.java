@@ -79,15 +79,33 @@ public record AuditEntry(
                 changes);
     }
 
-    /// An argument of a command as it is logged. The path of a URL is often a webhook's key.
-    public static String argument(String name, String value) {
-        String[] setting = value.split("=", 2);
-        if (ImageDiff.secret(name)) {
-            return HIDDEN;
+    /// @param secret whether it is known to be one; it is also hidden if it looks like one
+    public record Argument(String name, String value, boolean secret) {}
+
+    /// A command as it is logged.
+    public static String command(String name, List<Argument> arguments) {
+        StringBuilder text = new StringBuilder(name);
+        boolean valueOfSecret = false; // as in `settings set NAME VALUE`
+        for (Argument argument : arguments) {
+            boolean hidden = argument.secret
+                    || ImageDiff.secret(argument.name)
+                    || (valueOfSecret && argument.name.equals("value"));
+            text.append(' ').append(argument.name).append('=').append(hidden ? HIDDEN : redacted(cut(argument.value)));
+            valueOfSecret |= secretSetting(cut(argument.value));
         }
-        return setting.length == 2 && ImageDiff.secret(setting[0])
+        return text.toString();
+    }
+
+    /// The path of a URL is often a webhook's key.
+    private static String redacted(String value) {
+        String[] setting = value.split("=", 2);
+        return setting.length == 2 && secretSetting(setting[0])
                 ? setting[0] + "=" + HIDDEN
-                : Redaction.text(cut(value)).replaceAll("(?i)(https?://[^/?\\s]+[/?])\\S+", "$1" + HIDDEN);
+                : Redaction.text(value).replaceAll("(?i)(https?://[^/?\\s]+[/?])\\S+", "$1" + HIDDEN);
+    }
+
+    private static boolean secretSetting(String name) {
+        return ImageDiff.secret(name.substring(name.lastIndexOf('/') + 1).strip());
     }
 
     AuditEntry with(String when, List<Difference> differences) {

@@ -14,7 +14,6 @@ import org.posthouse.cluster.AddressingCommand;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.DirectoryImage;
-import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.DomainView;
 import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.UpdateRegistry.Write;
@@ -66,6 +65,7 @@ public final class CommandRules {
             case Command.RemoveUser c -> Needs.people(c.address(), c.heir());
             case Command.RestoreUser c -> Needs.people(c.as().isEmpty() ? c.name() : c.as(), c.name());
             case Command.SetEnabled c -> Needs.people(c.address());
+            case AddressingCommand.SetHourlyLimit c -> Needs.people(c.address());
             case Command.SetQuota c -> Needs.people(c.address());
             case Command.AddAlias c -> Needs.people(c.address());
             case Command.SetAlias c -> Needs.people(c.address());
@@ -94,14 +94,9 @@ public final class CommandRules {
 
     /// @throws DeniedException unless the caller may give the command
     public void require(Command command) throws DeniedException {
-        String shutOut =
-                switch (command) {
-                    case Command.RemoveUser c -> c.address();
-                    case Command.SetEnabled c when !c.enabled() -> c.address();
-                    default -> "";
-                };
-        User user = image.directory().users().get(shutOut);
-        if (user != null && Tokens.actsFor(image, caller, user)) {
+        if (shutOut(command)
+                .map(address -> image.directory().users().get(address))
+                .anyMatch(user -> user != null && Tokens.actsFor(image, caller, user))) {
             throw new DeniedException("that would lock you out; ask another administrator, or use the command line");
         }
         for (Needs needs : needs(image, command).toList()) {
@@ -113,6 +108,16 @@ public final class CommandRules {
                 requireAccount(address(account));
             }
         }
+    }
+
+    private static Stream<String> shutOut(Command command) {
+        return switch (command) {
+            case Command.Request c -> shutOut(c.command());
+            case UserImportCommand.ChangeDirectory c -> c.commands().stream().flatMap(CommandRules::shutOut);
+            case Command.RemoveUser c -> Stream.of(c.address());
+            case Command.SetEnabled c when !c.enabled() -> Stream.of(c.address());
+            default -> Stream.empty();
+        };
     }
 
     /// A removed user may be named by the stored name.

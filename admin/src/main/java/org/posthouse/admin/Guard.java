@@ -9,19 +9,6 @@ import java.util.function.Supplier;
 
 /// Authenticates and audits. No operation runs without it.
 public interface Guard {
-    /// Refuses everything.
-    Guard CLOSED = new Guard() {
-        @Override
-        public Optional<Caller> bearer(String token, InetAddress client) {
-            return Optional.empty();
-        }
-
-        @Override
-        public JsonNode run(Caller caller, Operation operation, ObjectNode arguments, Supplier<JsonNode> action)
-                throws DeniedException {
-            throw new DeniedException("nobody may use the API");
-        }
-    };
 
     /// Whose token this is; empty for nobody's.
     Optional<Caller> bearer(String token, InetAddress client) throws IOException;

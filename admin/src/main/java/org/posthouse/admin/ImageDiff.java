@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,8 +25,8 @@ import org.posthouse.support.Redaction;
 final class ImageDiff {
     private static final int CHARS_MAX = 200_000;
     private static final Set<String> BOOKKEEPING = Set.of("version", "history", "answers", "storeName");
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)[\\w-]*(password|secrets?|hash|credential|token|accountKey|privateKey|sealed)");
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?i)[\\w-]*(password|secrets?|hash|credential|token|accountKey|privateKey|sealed|command)");
     private static final Pattern SEALED = Pattern.compile("[0-9a-f]{16}:[A-Za-z0-9+/=]{30,}");
 
     private final List<Difference> found = new ArrayList<>();
@@ -45,7 +46,9 @@ final class ImageDiff {
 
     /// Whether the value of a field, option or property of this name stays out of the log.
     static boolean secret(String name) {
-        return SECRET_NAME.matcher(name).matches() || Redaction.secret(name) || Programs.SHELL.contains(name);
+        return SECRET_NAME.matcher(name).matches()
+                || Redaction.secret(name)
+                || Programs.SHELL.contains(name.toLowerCase(Locale.ROOT));
     }
 
     private void compare(String path, String name, Object before, Object after) {

@@ -9,10 +9,11 @@ import org.posthouse.cluster.ClusterImage;
 /// request waits long for a quorum that is gone.
 final class QuorumReader {
     private static final long PROBE_MILLIS = 200;
+    private static final long PATIENCE_MILLIS = 5000;
 
     private final ClusterView cluster;
     private volatile boolean lost;
-    private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(false);
+    private CompletableFuture<Read> probe;
 
     /// @param quorum whether the image is known to be the newest
     record Read(ClusterImage image, boolean quorum) {}
@@ -22,11 +23,12 @@ final class QuorumReader {
     }
 
     Read read() {
-        boolean worthAsking = !lost
-                || probe().copy()
-                        .completeOnTimeout(false, PROBE_MILLIS, TimeUnit.MILLISECONDS)
-                        .join();
-        return worthAsking ? ask() : new Read(cluster.image(), false);
+        if (!lost || within(probe().copy(), PROBE_MILLIS).quorum()) {
+            Read read = within(ask(), PATIENCE_MILLIS);
+            lost = !read.quorum();
+            return read;
+        }
+        return local();
     }
 
     /// Whether the last attempt found no quorum.
@@ -34,21 +36,32 @@ final class QuorumReader {
         return lost;
     }
 
-    private synchronized CompletableFuture<Boolean> probe() {
-        if (probe.isDone()) {
-            probe = CompletableFuture.supplyAsync(() -> ask().quorum(), Thread::startVirtualThread);
+    private synchronized CompletableFuture<Read> probe() {
+        if (probe == null || probe.isDone()) {
+            probe = ask();
         }
         return probe;
     }
 
-    private Read ask() {
-        try {
-            ClusterImage image = cluster.currentImage();
-            lost = false;
-            return new Read(image, true);
-        } catch (IOException _) {
-            lost = true;
-            return new Read(cluster.image(), false);
-        }
+    private CompletableFuture<Read> ask() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        ClusterImage image = cluster.currentImage();
+                        lost = false;
+                        return new Read(image, true);
+                    } catch (IOException _) {
+                        return local();
+                    }
+                },
+                Thread::startVirtualThread);
+    }
+
+    private Read within(CompletableFuture<Read> answer, long millis) {
+        return answer.completeOnTimeout(local(), millis, TimeUnit.MILLISECONDS).join();
+    }
+
+    private Read local() {
+        return new Read(cluster.image(), false);
     }
 }

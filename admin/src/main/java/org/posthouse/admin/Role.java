@@ -34,7 +34,9 @@ public enum Role {
     public Set<Permission> permissions() {
         return switch (this) {
             case CLUSTER -> EnumSet.allOf(Permission.class);
-            case DOMAIN, SELF ->
+            case SELF ->
+                EnumSet.of(RESET_PASSWORD, MANAGE_PEOPLE, VIEW_QUARANTINE, MANAGE_QUARANTINE, Permission.READ_MAIL);
+            case DOMAIN ->
                 EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD, MANAGE_PEOPLE, VIEW_QUARANTINE, MANAGE_QUARANTINE);
             case HELP_DESK -> EnumSet.of(VIEW_PEOPLE, TRACE, RESET_PASSWORD);
             case READ_ONLY -> EnumSet.of(Permission.METRICS, VIEW_CLUSTER, VIEW_PEOPLE, TRACE, VIEW_AUDIT);

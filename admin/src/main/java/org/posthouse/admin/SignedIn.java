@@ -8,5 +8,5 @@ import org.posthouse.cluster.DirectoryImage.User;
 /// @param caller with the role that counts for this request
 /// @param user empty for an operator who came by a link
 /// @param lookOnly whether nothing may be changed, for lack of a quorum now or at the sign-in
-/// @param remark why the role is less than the one granted; else `""`
+/// @param remark what they should know, such as why their role does not count; or `""`
 public record SignedIn(Caller caller, Optional<User> user, WebSession session, boolean lookOnly, String remark) {}

@@ -73,8 +73,15 @@ class AuditTest {
                                 "start-command=run s3cr3t",
                                 "https://hooks.example/s3cr3t",
                                 "imaps://ann:s3cr3t@old.example")
-                        .map(value -> AuditEntry.argument("value", value)))
+                        .map(value ->
+                                AuditEntry.command("set", List.of(new AuditEntry.Argument("value", value, false)))))
                 .noneMatch(shown -> shown.contains("s3cr3t"));
+        assertThat(AuditEntry.command(
+                        "set",
+                        List.of(
+                                new AuditEntry.Argument("setting", "vs1/x/environment", false),
+                                new AuditEntry.Argument("value", "s3cr3t", false))))
+                .isEqualTo("set setting=vs1/x/environment value=(hidden)");
     }
 
     @Test

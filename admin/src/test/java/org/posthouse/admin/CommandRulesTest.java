@@ -52,7 +52,7 @@ class CommandRulesTest {
                 new Command.AddAlias(user.replace("@", "+bank@"), List.of(BOB)),
                 new Command.RemoveUser(user),
                 new Command.SetEnabled(user, false),
-                new UserImportCommand.ChangeDirectory(List.of(new Command.SetQuota(user, 1))),
+                new UserImportCommand.ChangeDirectory(List.of(new Command.SetEnabled(user, false))),
                 UpdateRegistry.of(
                         "",
                         Write.remove(
@@ -107,7 +107,10 @@ class CommandRulesTest {
         assertThat(takeovers(ANN))
                 .filteredOn(
                         allowed(new Caller(ANN, Role.CLUSTER, List.of(), "")).negate())
-                .containsExactly(new Command.RemoveUser(ANN), new Command.SetEnabled(ANN, false));
+                .containsExactly(
+                        new Command.RemoveUser(ANN),
+                        new Command.SetEnabled(ANN, false),
+                        new UserImportCommand.ChangeDirectory(List.of(new Command.SetEnabled(ANN, false))));
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
@@ -25,7 +26,12 @@ public final class ClusterClient {
     /// @return the answer, which may be a refusal
     /// @throws IOException if no coordinator answered in time; the command may have been carried out all the same
     public Reply submit(Command command, Duration deadline) throws IOException {
-        TreeMap<String, String> fields = new TreeMap<>();
+        return submit(command, Map.of(), deadline);
+    }
+
+    /// The same, with fields for [OperatorSubmissions].
+    public Reply submit(Command command, Map<String, String> about, Duration deadline) throws IOException {
+        TreeMap<String, String> fields = new TreeMap<>(about);
         fields.put(ControlServices.DEADLINE_FIELD, Long.toString(deadline.toMillis()));
         byte[] answer = link.call(
                 new Opening(ClusterMember.SUBMIT, fields), Json.bytes(command), deadline.plus(Duration.ofSeconds(1)));

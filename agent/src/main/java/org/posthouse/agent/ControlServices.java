@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
@@ -29,11 +30,16 @@ final class ControlServices {
     private ControlServices() {}
 
     /// @param warrant says who decides what runs where
-    static void register(LinkServices services, ClusterMember cluster, StatusGatherer status, Warrant warrant) {
+    static void register(
+            LinkServices services,
+            ClusterMember cluster,
+            StatusGatherer status,
+            Warrant warrant,
+            Supplier<OperatorSubmissions> around) {
         services.registerVital(ClusterMember.SUBMIT, LinkServices::nodesAndOperators, new LinkService() {
             @Override
             public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                return submit(cluster, warrant, from, head, request);
+                return submit(cluster, warrant, around.get(), from, head, request);
             }
         });
         services.registerVital(ClusterMember.IMAGE, LinkServices::nodesAndOperators, new LinkService() {
@@ -58,7 +64,8 @@ final class ControlServices {
         });
     }
 
-    private static byte[] submit(ClusterMember cluster, Warrant warrant, Link from, Opening head, byte[] request)
+    private static byte[] submit(
+            ClusterMember cluster, Warrant warrant, OperatorSubmissions around, Link from, Opening head, byte[] request)
             throws IOException {
         String theirs = head.fields().getOrDefault(Pulse.CLUSTER_FIELD, cluster.clusterId());
         if (!theirs.equals(cluster.clusterId())) {
@@ -79,7 +86,9 @@ final class ControlServices {
         }
         long end = System.nanoTime() + deadline(head).toNanos();
         if (!LinkServices.nodes(from.peer())) {
-            ClusterImage _ = newestFor(from, cluster, deadline(head));
+            ClusterImage image = newestFor(from, cluster, deadline(head));
+            return Json.bytes(
+                    around.submit(from, head, image, command, () -> cluster.submit(command, ClusterReplica.left(end))));
         }
         String hops = head.fields().get(ClusterMember.HOPS_FIELD);
         return Json.bytes(

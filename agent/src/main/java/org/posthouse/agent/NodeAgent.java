@@ -78,6 +78,7 @@ public final class NodeAgent implements AutoCloseable {
     private final NodeTests tests;
     private final ScheduledValidation validation;
     private final ScheduledExecutorService timer;
+    private volatile OperatorSubmissions submissions = (_, _, _, _, next) -> next.submit();
     private Certificates refused = Certificates.NONE; // of the thread that applies changes of the image
 
     /// What the parts of an agent share.
@@ -317,7 +318,7 @@ public final class NodeAgent implements AutoCloseable {
                 new LoginFailures(failure -> routes.publish(failure)));
         parts.frontEnds.whenBack(routes::repeatAddresses);
         services.register(FrontEndTable.KIND, LinkServices::nodesAndFrontEnds, parts.frontEnds);
-        ControlServices.register(services, parts.cluster, status, parts.around.warrant());
+        ControlServices.register(services, parts.cluster, status, parts.around.warrant(), () -> submissions);
     }
 
     /// Starts the cluster service on this node: opens what its folder holds, and forms, or asks to be taken into,
@@ -556,6 +557,11 @@ public final class NodeAgent implements AutoCloseable {
     /// The links to the other nodes.
     public Links links() {
         return parts.links;
+    }
+
+    /// Has all commands of operators go through that.
+    public void surround(OperatorSubmissions with) {
+        submissions = with;
     }
 
     /// Whether this node is the coordinator.

@@ -12,6 +12,7 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Command.AddUser;
 import org.posthouse.cluster.Command.AddUsers;
 import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.UserImportCommand;
 import org.posthouse.directory.Addresses;
 import org.posthouse.directory.ScramCredential;
@@ -47,6 +48,15 @@ final class Accounts {
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /// The user with an address as it was typed.
+    ///
+    /// @throws IllegalArgumentException if there is none
+    static User user(ClusterImage image, String typed) {
+        String address = address(image, typed);
+        return Optional.ofNullable(image.directory().users().get(address))
+                .orElseThrow(() -> new IllegalArgumentException("no user " + address));
     }
 
     /// Several, each once, as people paste them: with commas, semicolons or line ends between, and with names.

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -16,6 +17,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.posthouse.admin.Audit;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.CommandRules;
+import org.posthouse.admin.GuardedCall;
 import org.posthouse.agent.ClusterClient;
 import org.posthouse.agent.FactsGatherer;
 import org.posthouse.agent.NodeTest;
@@ -51,6 +56,8 @@ final class ClusterControl implements AutoCloseable {
     private final Links links;
     private final Optional<ServingNode> inside;
     private final Optional<RemoteCall> remote = RemoteCall.current();
+    private final Optional<GuardedCall> guarded = GuardedCall.current();
+    private final Optional<CommandAudit> audit = CommandAudit.current();
     private boolean majorityAwaited;
 
     /// What is asked of a node.
@@ -278,7 +285,11 @@ final class ClusterControl implements AutoCloseable {
             remote.get().require(command);
         }
         Command once = new Command.Request(UUID.randomUUID().toString(), command);
-        Reply reply = ask(node -> node.submit(once, DEADLINE));
+        Map<String, String> about = audit.map(CommandAudit::fields).orElse(Map.of());
+        Audit.Submission submission = () -> ask(node -> node.submit(once, about, DEADLINE));
+        Reply reply = remote.isPresent()
+                ? guarded.orElseThrow().submit(inside.orElseThrow().currentImage(), command, submission)
+                : submission.submit();
         if (!reply.accepted()) {
             throw new IOException(reply.message());
         }
@@ -308,7 +319,7 @@ final class ClusterControl implements AutoCloseable {
     /// @throws IOException if there is none from here
     Link own(String node) throws IOException {
         try {
-            return links.await("node:" + node, inside.isPresent() ? Duration.ZERO : LINK_WITHIN);
+            return audited(links.await("node:" + node, inside.isPresent() ? Duration.ZERO : LINK_WITHIN));
         } catch (IOException e) {
             throw new IOException("there is no link to it from here; " + folder.whereLogsAre(), e);
         }
@@ -329,11 +340,25 @@ final class ClusterControl implements AutoCloseable {
         return !LinkServices.nodesAndFullOperators(operator());
     }
 
+    /// For whom the command runs; empty at the command line.
+    Optional<Caller> caller() {
+        return remote.map(RemoteCall::caller);
+    }
+
+    /// For a command that reaches a user's mail without a change of the image.
+    void requireAccount(String address) throws IOException {
+        if (remote.isPresent()) {
+            new CommandRules(remote.get().caller(), inside.orElseThrow().image()).requireAccount(address);
+        }
+    }
+
     /// The newest image.
     ClusterImage image() throws IOException {
         if (inside.isPresent()) {
             try {
-                return inside.get().currentImage().named();
+                ClusterImage whole = inside.get().currentImage().named();
+                return caller().map(caller -> new CommandRules(caller, whole).visible())
+                        .orElse(whole);
             } catch (IOException e) {
                 throw new NoAnswerException(e.getMessage(), e);
             }
@@ -351,7 +376,12 @@ final class ClusterControl implements AutoCloseable {
     }
 
     private <T> T ask(Question<T> question) throws IOException {
-        return call(node -> question.put(new ClusterClient(node)));
+        return firstAnswer(node -> question.put(new ClusterClient(node)));
+    }
+
+    private Link audited(Link node) {
+        audit.ifPresent(command -> command.calls(folder, node));
+        return node;
     }
 
     /// Calls all nodes that can be reached.
@@ -362,7 +392,7 @@ final class ClusterControl implements AutoCloseable {
         List<T> answers = new ArrayList<>();
         for (Link node : links.standing()) {
             try {
-                answers.add(call.make(node));
+                answers.add(call.make(audited(node)));
             } catch (IOException e) {
                 last = e;
             }
@@ -375,6 +405,10 @@ final class ClusterControl implements AutoCloseable {
 
     /// Calls one node after the other until one answers.
     <T> T call(Call<T> call) throws IOException {
+        return firstAnswer(node -> call.make(audited(node)));
+    }
+
+    private <T> T firstAnswer(Call<T> call) throws IOException {
         IOException last = null;
         Link first = anyNode();
         List<Link> nodes = new ArrayList<>(List.of(first));
@@ -393,11 +427,15 @@ final class ClusterControl implements AutoCloseable {
 
     /// The link to a node, the first that stands.
     private Link anyNode() throws IOException {
+        return anyNode(LINK_WITHIN);
+    }
+
+    Link anyNode(Duration within) throws IOException {
         Optional<Link> self = inside.flatMap(node -> links.link("node:" + node.node()));
         if (self.isPresent()) {
             return self.get();
         }
-        long until = System.nanoTime() + LINK_WITHIN.toNanos();
+        long until = System.nanoTime() + within.toNanos();
         int nodes = folder.nodes().size();
         while (System.nanoTime() - until < 0) {
             List<Link> standing = links.standing();

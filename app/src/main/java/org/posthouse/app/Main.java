@@ -69,6 +69,12 @@ public final class Main implements Runnable {
             ServerCommand.class,
             FrontEndCommand.class,
             OperatorsCommand.class,
+            ConsoleCommand.class,
+            RoleCommand.class,
+            TokenCommand.class,
+            WebAccessCommand.class,
+            AppPasswordCommand.class,
+            AuditCommand.class,
             ApiCommand.class,
             SettingsCommand.class,
             UpgradeCommand.class);
@@ -122,6 +128,7 @@ public final class Main implements Runnable {
         CommandLine line = new CommandLine(new Main());
         commands.forEach(line::addSubcommand);
         return line.setExecutionExceptionHandler(oneLine)
+                .setExecutionStrategy(CommandAudit::execute)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(true);
     }

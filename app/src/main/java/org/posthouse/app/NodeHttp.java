@@ -3,6 +3,8 @@ package org.posthouse.app;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import org.posthouse.admin.Access;
+import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
 import org.posthouse.admin.ClientSettings;
 import org.posthouse.admin.ClientSetup;
@@ -13,6 +15,9 @@ import org.posthouse.admin.Operations;
 import org.posthouse.admin.Tasks;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.Node;
+import org.posthouse.console.AccessPages;
+import org.posthouse.console.Console;
+import org.posthouse.console.SessionCookie;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.monitoring.Monitoring;
 import org.posthouse.wire.Link;
@@ -25,10 +30,12 @@ final class NodeHttp implements LinkService {
     private final ServingNode node;
     private final Monitoring monitoring;
     private final Tasks tasks;
+    private final Access access;
     private HttpServer server;
 
-    NodeHttp(ServingNode node, Monitoring monitoring) {
+    NodeHttp(ServingNode node, Access access, Monitoring monitoring) {
         this.node = node;
+        this.access = access;
         this.monitoring = monitoring;
         this.tasks = new Tasks(node.node(), node::links, InstantSource.system());
     }
@@ -52,11 +59,13 @@ final class NodeHttp implements LinkService {
 
     private synchronized HttpServer server() {
         if (server == null) {
-            Guard guard = Guard.CLOSED;
+            Guard guard = new AccessGuard(access);
             Operations operations = new GuardedOperations(new RemoteCommands(node), guard, tasks);
             server = new HttpServer(List.of(
                     new ClientSetup(address -> ClientSettings.of(node.image(), node.status(), address)),
-                    new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE)));
+                    new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE),
+                    new AccessPages(node, operations, access),
+                    new Console(node, operations, monitoring, new SessionCookie(access)::caller)));
         }
         return server;
     }

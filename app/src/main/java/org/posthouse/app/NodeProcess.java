@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.posthouse.admin.Audit;
 import org.posthouse.agent.GenericService;
 import org.posthouse.agent.IpAddress;
 import org.posthouse.agent.NodeAgent;
@@ -162,7 +163,7 @@ final class NodeProcess {
                 setup.loginInClear(),
                 shown,
                 directory,
-                new LoginGuard(directory, access.logins(), System::nanoTime, this::tell),
+                mailLogins(directory, access),
                 imports.logins(),
                 this::image,
                 this::quota,
@@ -186,6 +187,7 @@ final class NodeProcess {
         services.register(Secrets.KIND, LinkServices::nodesAndOperators, secrets);
         NodeAgent started = NodeAgent.start(settings(identity, services), types(mail, pop3, transport));
         agent.complete(started);
+        Audit audit = AuditService.start(own, started, services);
         started.beforeLeaving(transport::beforeMove);
         secrets.start();
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(own, started));
@@ -199,16 +201,21 @@ final class NodeProcess {
         var direct =
                 new DirectMail(() -> image(started), directory.redirects(), ways(mail), way, alerting, signing::of);
         monitor(services, mail, pop3, new AlertChannels(started, secrets, direct));
-        serveHttp(services, identity);
+        serveHttp(services, identity, node -> new NodeAccess(node, started, audit, directory, secrets, access));
         keys.learnFrom(() -> started.links().standing());
-        Renewal _ =
-                Renewal.start(identity, setup.authority(), () -> started.links().standing());
+        Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
         return started;
     }
 
-    private void serveHttp(LinkServices services, PeerIdentity identity) throws IOException {
+    private LoginGuard mailLogins(Directory directory, AccessFile access) {
+        return new LoginGuard(
+                directory.withAppPasswords(() -> image().registry()), access.logins(), System::nanoTime, this::tell);
+    }
+
+    private void serveHttp(LinkServices services, PeerIdentity identity, Function<ServingNode, NodeAccess> access)
+            throws IOException {
         ServingNode node = new ServingNode(setup, agent.join(), identity, monitoring::status);
-        new NodeHttp(node, monitoring.monitor()).register(services);
+        new NodeHttp(node, access.apply(node).start(services), monitoring.monitor()).register(services);
     }
 
     private void monitor(LinkServices services, MailServices mail, Pop3Type pop3, AlertChannels channels) {

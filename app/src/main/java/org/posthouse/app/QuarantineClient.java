@@ -2,6 +2,7 @@ package org.posthouse.app;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.admin.DeniedException;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.quarantine.Listed;
@@ -54,6 +56,26 @@ final class QuarantineClient implements AutoCloseable {
     /// @param only `""` for all
     /// @throws IOException if none answers
     <R> SortedMap<String, R> ask(String only, QuarantineRequest<R> request, Class<R> type) throws IOException {
+        if (DomainScope.of(control).isPresent()) {
+            throw new DeniedException("that needs a role for the whole cluster");
+        }
+        return askOwners(only, request, type);
+    }
+
+    /// The same within the caller's domains.
+    @SuppressWarnings("unchecked")
+    // A narrowed request is of the same class.
+    private <R> List<R> answers(String only, QuarantineRequest<R> request, Class<R> type) throws IOException {
+        Optional<DomainScope> scope = DomainScope.of(control);
+        List<R> answers = new ArrayList<>();
+        for (QuarantineRequest<?> each : scope.isPresent() ? scope.get().narrow(request) : List.of(request)) {
+            answers.addAll(askOwners(only, (QuarantineRequest<R>) each, type).values());
+        }
+        return answers;
+    }
+
+    private <R> SortedMap<String, R> askOwners(String only, QuarantineRequest<R> request, Class<R> type)
+            throws IOException {
         Set<String> servers = image().virtualServers().keySet();
         if (!only.isEmpty() && !servers.contains(only)) {
             throw new IOException("there is no virtual server " + only + "; there are " + String.join(", ", servers));
@@ -80,8 +102,11 @@ final class QuarantineClient implements AutoCloseable {
 
     /// Newest first.
     List<Listed> list(String only, QuarantineRequest<Listed[]> request, int max) throws IOException {
-        return ask(only, request, Listed[].class).values().stream()
+        return answers(only, request, Listed[].class).stream()
                 .flatMap(Stream::of)
+                .map(found ->
+                        DomainScope.of(control).map(scope -> scope.cut(found)).orElse(found))
+                .distinct()
                 .sorted(Comparator.comparingLong(Listed::seconds).reversed())
                 .limit(max)
                 .toList();
@@ -89,7 +114,7 @@ final class QuarantineClient implements AutoCloseable {
 
     QuarantineControl.Changed change(String only, QuarantineRequest<QuarantineControl.Changed> request)
             throws IOException {
-        return ask(only, request, QuarantineControl.Changed.class).values().stream()
+        return answers(only, request, QuarantineControl.Changed.class).stream()
                 .reduce(QuarantineControl.Changed.NONE, QuarantineControl.Changed::plus);
     }
 

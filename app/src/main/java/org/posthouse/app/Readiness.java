@@ -150,7 +150,10 @@ final class Readiness {
                         ? "https://127.0.0.1:" + frontEnd.at("/ports/https") + "/"
                         : "not at " + frontEnd.path("name").asText() + " (see its log)")
                 .toList();
-        return urls.isEmpty() ? "" : "Console and API: " + String.join("  ", urls) + "\n";
+        return urls.isEmpty()
+                ? ""
+                : "Console and API: " + String.join("  ", urls)
+                        + "\nSign in by the link that 'posthouse console' prints.\n";
     }
 
     /// Nothing while no virtual server has it.
@@ -203,6 +206,7 @@ final class Readiness {
         Map<String, String> byServer = new LinkedHashMap<>();
         control.image().directory().users().values().stream()
                 .filter(user -> user.enabled() && user.ldap().isEmpty())
+                .filter(user -> user.signedOut() == 0) // else the sample password may not work any more
                 .forEach(user -> byServer.putIfAbsent(user.virtualServer(), user.address()));
         return byServer;
     }

@@ -91,6 +91,7 @@ final class SessionsService implements LinkService {
                 missing.accept("The sessions on " + node.name() + " are missing: " + e.getMessage());
             }
         }
+        control.caller().ifPresent(caller -> rows.removeIf(row -> !caller.sees(row.user())));
         rows.sort(Comparator.comparing(Row::user).thenComparing(Row::since));
         return rows;
     }

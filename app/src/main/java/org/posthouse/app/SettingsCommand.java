@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.agent.StatusReport;
+import org.posthouse.cluster.Setting;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -97,6 +98,9 @@ final class SettingsCommand extends OperatorCommand {
         if (local.isPresent()) {
             SettingValue one = find(local.get().values(), given.property());
             String after = local.get().set(one, wanted(one, given), dryRun);
+            if (!dryRun) {
+                CommandAudit.current().ifPresent(audit -> audit.changed(installation, one.name(), one.value(), after));
+            }
             return new Changed(one.name(), one.value(), after, one.applies(), dryRun);
         }
         try (ClusterControl control = ClusterControl.open(installation)) {

@@ -239,6 +239,7 @@ final class SetupCommand implements Callable<Integer> {
             }
             if (admit.isEmpty()) {
                 machine.frontEndFile().ifPresent(file -> say("Mail is served as " + file.hostName() + "."));
+                say("'posthouse console' prints a link that signs you in to the web console.");
                 if (!noCheck) {
                     say("Checking DNS, ports and machines ...");
                     say(new StillToDo(machine, control).text());

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -149,6 +150,9 @@ final class TraceCommand implements Callable<Integer> {
         }
         return lines.stream()
                 .flatMap(line -> TraceLine.parse(line).stream())
+                .flatMap(step ->
+                        DomainScope.of(control).map(scope -> scope.cut(step)).orElse(Optional.of(step)).stream())
+                .filter(step -> terms.stream().anyMatch(step::concerns))
                 .sorted(Comparator.comparingLong(TraceLine::millis))
                 .toList();
     }

@@ -53,12 +53,14 @@ final class UndeleteCommand extends OperatorCommand {
         Account account(ClusterControl control) throws IOException {
             ClusterImage image = control.image();
             if (user.startsWith("shared:")) {
+                control.requireAccount("Shared/"); // in no domain
                 String server = ClusterControl.virtualServer(control.status(), user.split(":", 2)[1])
                         .path("storage")
                         .asText();
                 return new Account(new DeletedMail(TransferService.of(control, server, Mailbox.SHARED)), 0);
             }
             String address = Accounts.address(image, user);
+            control.requireAccount(address);
             User known = image.directory().users().get(address);
             if (known == null) {
                 throw new IOException("no user " + address);

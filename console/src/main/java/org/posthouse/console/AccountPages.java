@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Account;
 import org.posthouse.admin.Caller;
+import org.posthouse.admin.ClientSettings;
 import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Problem;
 import org.posthouse.admin.SecondFactors;
@@ -63,6 +64,22 @@ record AccountPages(Routes routes, Access access) {
     }
 
     private void registerMail() {
+        routes.get("/my/programs", own(this::programs));
+        routes.get(
+                "/my/deleted",
+                own((visit, account) -> visit.show(
+                        "myDeleted",
+                        Map.of(
+                                "deleted",
+                                account.deleted(visit.arguments("words", "folder")),
+                                "words",
+                                visit.field("words"),
+                                "folder",
+                                visit.field("folder")))));
+        routes.post(
+                "/my/deleted/restore",
+                own((visit, account) -> visit.redirect(
+                        "/my/deleted", Text.sentence(account.undelete(visit.arguments("id", "words", "folder"))))));
         routes.get(
                 "/my/forward",
                 own((visit, account) -> visit.show(
@@ -126,6 +143,20 @@ record AccountPages(Routes routes, Access access) {
                                 SessionCookie.found(visit.request())
                                         .orElseThrow()
                                         .session()));
+    }
+
+    private void programs(Visit visit, Account account) throws IOException {
+        ClusterImage image = routes.cluster().image();
+        String address = account.user().address();
+        visit.show(
+                "myPrograms",
+                Map.of(
+                        "address",
+                        address,
+                        "factor",
+                        SecondFactors.has(image, account.user()),
+                        "settings",
+                        ClientSettings.of(image, routes.cluster().status(), address)));
     }
 
     private static void password(Visit visit, Account account) throws IOException {

@@ -15,6 +15,7 @@ import org.posthouse.admin.Permission;
 /// @param caller empty on the way in
 /// @param now in the browser's time zone
 /// @param notice what the last action did, or `""`
+/// @param warning about the session, or `""`
 record Frame(
         String cluster,
         String path,
@@ -22,7 +23,8 @@ record Frame(
         Optional<Caller> caller,
         Operations operations,
         ZonedDateTime now,
-        String notice) {
+        String notice,
+        String warning) {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.US);
     private static final DateTimeFormatter THIS_YEAR = DateTimeFormatter.ofPattern("d MMM, HH:mm", Locale.US);
     private static final DateTimeFormatter OTHER_YEAR = DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm", Locale.US);

@@ -42,8 +42,14 @@ final class Menu {
                     "Access",
                     new Link("/access/roles", "Roles", VIEW_AUDIT),
                     new Link("/access/tokens", "Tokens", VIEW_AUDIT),
-                    new Link("/audit", "Audit log", VIEW_AUDIT),
-                    new Link("/account", "Your account", Optional.empty())));
+                    new Link("/audit", "Audit log", VIEW_AUDIT)),
+            section(
+                    "You",
+                    new Link("/account", "Your account", Optional.empty()),
+                    new Link("/my/programs", "Mail programs", Optional.empty()),
+                    new Link("/my/forward", "Forwarding", Optional.empty()),
+                    new Link("/my/quarantine", "Held mail", Optional.empty()),
+                    new Link("/my/deleted", "Deleted mail", Optional.empty())));
 
     private Menu() {}
 

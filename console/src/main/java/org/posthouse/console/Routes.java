@@ -48,6 +48,7 @@ record Routes(
         return (request, response) -> {
             Visit visit = new Visit(this, request, response);
             try {
+                visit.identify();
                 page.serve(visit);
             } catch (Problem problem) {
                 visit.fail(problem.status(), problem.getMessage());

@@ -42,7 +42,7 @@ public record SessionCookie(Access access) {
         return request.headers().first(FETCH_SITE).map("same-origin"::equals).orElseGet(() -> request.headers()
                 .first(HeaderNames.ORIGIN)
                 .orElse("")
-                .equalsIgnoreCase("https://" + request.authority()));
+                .equalsIgnoreCase((request.isSecure() ? "https://" : "http://") + request.authority()));
     }
 
     /// What [#caller] found.

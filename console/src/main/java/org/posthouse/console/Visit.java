@@ -25,6 +25,7 @@ import org.posthouse.admin.Caller;
 import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Permission;
 import org.posthouse.admin.Problem;
+import org.posthouse.admin.SignedIn;
 
 /// One request of a browser, and its answer.
 final class Visit {
@@ -37,14 +38,18 @@ final class Visit {
     private final Routes routes;
     private final ServerRequest request;
     private final ServerResponse response;
-    private final Optional<Caller> caller;
+    private Optional<Caller> caller = Optional.empty();
     private Map<String, String> fields;
 
     Visit(Routes routes, ServerRequest request, ServerResponse response) {
         this.routes = routes;
         this.request = request;
         this.response = response;
-        this.caller = routes.callers().apply(request);
+    }
+
+    /// Finds out who it is; that may refuse the request.
+    void identify() {
+        caller = routes.callers().apply(request);
     }
 
     ServerRequest request() {
@@ -117,7 +122,8 @@ final class Visit {
                 caller,
                 routes.operations(),
                 ZonedDateTime.now(zone()),
-                notice);
+                notice,
+                SessionCookie.found(request).map(SignedIn::remark).orElse(""));
         send("text/html", Templates.render(template, frame, parameters));
     }
 

@@ -1,0 +1,19 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Reply;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.Opening;
+
+/// Surrounds each command that an operator gives this node, to record or refuse it.
+public interface OperatorSubmissions {
+    /// Carries the command out.
+    interface Next {
+        Reply submit() throws IOException;
+    }
+
+    /// @param image the newest
+    Reply submit(Link from, Opening head, ClusterImage image, Command command, Next next) throws IOException;
+}
