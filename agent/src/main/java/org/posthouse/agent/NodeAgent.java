@@ -461,7 +461,7 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     /// The replica of a virtual server in this process, if there is one.
-    Optional<StorageGroup> group(String virtualServer) {
+    public Optional<StorageGroup> group(String virtualServer) {
         return parts.known(virtualServer).flatMap(HostedServer::group);
     }
 

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.wire.Link;
@@ -94,12 +95,25 @@ final class DkimKeys implements LinkService {
                 if (!LinkServices.nodes(from.peer())) {
                     throw new IOException("keys are for nodes alone");
                 }
-                keys.forEach((name, key) ->
-                        lines.append(name).append(' ').append(key.encoded()).append('\n'));
+                lines.append(keys());
             }
             default -> throw new IOException("nothing is done as '" + what + "'");
         }
         return lines.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /// A line each: domain, selector, key.
+    String keys() {
+        return keys.entrySet().stream()
+                .map(each -> each.getKey() + " " + each.getValue().encoded() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /// Adds those of [#keys].
+    void keep(String lines) throws IOException {
+        for (String[] words : lines.lines().map(line -> line.split(" ", 3)).toList()) {
+            add(words[0], words[1], words[2]);
+        }
     }
 
     private static Opening opening(Map<String, String> fields) {

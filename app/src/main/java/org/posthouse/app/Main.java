@@ -57,6 +57,8 @@ public final class Main implements Runnable {
             QuarantineCommand.class,
             IncidentCommand.class,
             RecallCommand.class,
+            BackupCommand.class,
+            RestoreCommand.class,
             UndeleteCommand.class,
             DomainCommand.class,
             DmarcCommand.class,

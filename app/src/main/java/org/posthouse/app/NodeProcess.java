@@ -192,6 +192,7 @@ final class NodeProcess {
         secrets.start();
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(own, started));
         imports.start(services, mail, pop3);
+        new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
         providers.start(services);
         quarantines.start(services, mail.addresses(), scanners, own.resolve("notices"));
         new ProbeService(setup, started, listen(), way, egress.dialer()).register(services);

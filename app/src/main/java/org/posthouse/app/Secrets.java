@@ -108,12 +108,26 @@ final class Secrets implements LinkService {
             key = Keyring.newKey();
             keyMembers = members;
         }
-        keyring.add(key);
-        int holders = exchange("keep", key);
-        if (holders <= members.size() / 2) {
-            throw new IOException("only " + holders + " of " + members.size() + " nodes can keep a key now");
-        }
+        keep(key);
         return Keyring.seal(key, purpose, secret);
+    }
+
+    /// Brings keys, one on each line, to the disks of a majority.
+    void keep(String keys) throws IOException {
+        int members = cluster.image().nodes().size();
+        for (String each : keys.lines().toList()) {
+            keyring.add(each);
+            int holders = exchange("keep", each);
+            if (holders <= members / 2) {
+                throw new IOException("only " + holders + " of " + members + " nodes can keep a key now");
+            }
+        }
+    }
+
+    /// All keys of all nodes that answer, for a backup.
+    String keys() {
+        fetch();
+        return keyring.lines();
     }
 
     /// Has a node encrypt a secret.

@@ -1,2 +1,11 @@
-/// Backup and restore.
+/// Backup, restore and the restore drill. One node does a job; it reads snapshots of replicas and writes to owners over
+/// links.
+///
+/// **Stored** in a folder or bucket ([Repository], docs/backup-format.md), and in the registry's table `backup`. A job
+/// keeps temporary files in the node's `backup-work/`.
+///
+/// **Promises**: a restore point is listed only when all its objects are stored; no object is deleted within two days
+/// of its last use; a restore deletes no message that it does not bring, and names what it cannot read.
+///
+/// **To read first**: [Jobs], then [BackupRun] and [MailRestore].
 package org.posthouse.backup;

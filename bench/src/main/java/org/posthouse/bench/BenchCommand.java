@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             ImapCommand.class,
             Pop3Command.class,
+            BackupCommand.class,
             ImportCommand.class,
             RelayCommand.class,
             ScanCommand.class,

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
             AcmeOrders.class,
             ColdStart.class,
             Wipe.class,
+            BackupCampaign.class,
             Grow.class,
             RollingUpgrade.class,
             Losses.class,

@@ -44,6 +44,7 @@ final class Release implements Callable<Integer> {
             "acme",
             "cold-start",
             "wipe",
+            "backup",
             "grow",
             "upgrade",
             "losses",

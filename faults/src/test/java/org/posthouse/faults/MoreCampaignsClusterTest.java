@@ -21,6 +21,7 @@ class MoreCampaignsClusterTest {
                 "upgrade --rate 20",
                 "cold-start --seconds 5",
                 "wipe --seconds 8",
+                "backup --seconds 5 --rate 20",
                 "grow --rate 40",
                 "witness --rate 30",
                 "kept-clients --rounds 3 --messages 100",

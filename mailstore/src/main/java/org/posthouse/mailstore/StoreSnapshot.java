@@ -82,7 +82,7 @@ public interface StoreSnapshot extends Closeable {
     /// Those of a page, in UID order.
     List<Message> messages(long folderId, long firstUid) throws IOException;
 
-    /// In the given order.
+    /// In about the given order.
     void bodies(List<Long> ids, BodyReader reader) throws IOException;
 
     List<MemoPage> memoPages() throws IOException;

@@ -1,9 +1,13 @@
 package org.posthouse.wire;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +15,14 @@ import java.util.TreeMap;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.HttpClientResponseHandler;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.PathEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
@@ -46,13 +53,52 @@ public final class HttpConnection {
     /// @param headers besides `Host` and `Content-Length`
     /// @param body sent with POST only
     public Response send(String method, URI uri, Map<String, String> headers, byte[] body) throws IOException {
+        return exchange(
+                method, uri, headers, method.equals("POST") ? new ByteArrayEntity(body, null) : null, this::body);
+    }
+
+    /// PUTs a file.
+    public Response upload(URI uri, Map<String, String> headers, Path file) throws IOException {
+        return exchange("PUT", uri, headers, new PathEntity(file, null), this::body);
+    }
+
+    /// GETs into a file if the status is 200; the response has no body then.
+    public Response download(URI uri, Map<String, String> headers, Path file, long bytesMax) throws IOException {
+        return exchange("GET", uri, headers, null, response -> {
+            if (response.getCode() != 200) {
+                return body(response);
+            }
+            try (OutputStream out = Files.newOutputStream(file)) {
+                InputStream in = response.getEntity().getContent();
+                byte[] buffer = new byte[64 << 10];
+                long size = 0;
+                for (int count; (count = in.read(buffer)) >= 0; ) {
+                    out.write(buffer, 0, count);
+                    size += count;
+                    if (size > bytesMax) {
+                        throw new IOException("an answer of more than " + bytesMax + " bytes");
+                    }
+                }
+            }
+            return "";
+        });
+    }
+
+    /// @param entity null for none
+    private Response exchange(
+            String method,
+            URI uri,
+            Map<String, String> headers,
+            HttpEntity entity,
+            HttpClientResponseHandler<String> reader)
+            throws IOException {
         try {
             ClassicHttpRequest request = new BasicClassicHttpRequest(method, URI.create(uri.toASCIIString()));
             request.setHeader("Host", uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
             headers.forEach(request::setHeader);
-            if (method.equals("POST")) {
-                request.setHeader("Content-Length", body.length);
-                request.setEntity(new ByteArrayEntity(body, null));
+            if (entity != null) {
+                request.setHeader("Content-Length", entity.getContentLength());
+                request.setEntity(entity);
             }
             HttpCoreContext context = HttpCoreContext.create();
             HttpRequestExecutor executor = new HttpRequestExecutor();
@@ -60,7 +106,7 @@ public final class HttpConnection {
             return new Response(
                     response.getCode(),
                     headers(response),
-                    body(response),
+                    reader.handleResponse(response),
                     executor.keepAlive(request, response, connection, context));
         } catch (HttpException | IllegalArgumentException e) {
             throw new IOException("invalid HTTP request or response", e);

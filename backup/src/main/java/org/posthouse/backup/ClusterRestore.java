@@ -1,0 +1,156 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.posthouse.cluster.BackupStatus.Field;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.StoreSnapshot;
+
+/// `restore cluster` and `restore server`.
+final class ClusterRestore {
+    private final Restoring job;
+    private final BackupHost host;
+    private final Point point;
+    private final Point.Configuration saved;
+    private final ConfigurationRestore configuration;
+
+    ClusterRestore(Restoring job, long at) throws IOException {
+        this.job = job;
+        host = job.host();
+        try {
+            point = job.point(job.points(at).getFirst());
+            saved = job.reader().read(point.cluster(), Point.Configuration.class);
+        } catch (DamagedException e) {
+            throw new IOException(e.getMessage() + "; choose an earlier restore point with --at", e);
+        }
+        if (saved.image().featureLevel() > host.image().featureLevel()) {
+            throw new IOException("a newer release has written this restore point; upgrade first");
+        }
+        configuration = new ConfigurationRestore(host, saved.image(), job.report());
+        job.report().point = point.id();
+    }
+
+    String cluster(boolean inPlace) throws IOException {
+        boolean resumed = Field.RESTORING_CLUSTER.text(host.newest()).equals(point.id());
+        boolean occupied = false;
+        try (Snapshots before = new Snapshots(host)) {
+            for (StoreSnapshot store : before.all().values()) {
+                occupied |= hasMail(store);
+            }
+        }
+        if (occupied && !inPlace && !resumed) {
+            throw new IOException("this cluster has mail. Restore into a new one, or give --in-place"
+                    + " to set its users, passwords, settings and folders back to "
+                    + point.id());
+        }
+        if (!occupied) {
+            host.require(UpdateRegistry.of("", Field.RESTORING_CLUSTER.set(point.id())));
+        }
+        host.addKeys(saved.keys());
+        configuration.settings(point.id());
+        for (String group : point.servers().keySet()) {
+            configuration.server(group);
+        }
+        configuration.directory(saved.image().directory(), occupied);
+        for (String group : point.servers().keySet()) {
+            mail(group, "", resumed);
+        }
+        configuration.registry(); // last, since it starts jobs that rely on the mail
+        host.require(UpdateRegistry.of("", Field.RESTORING_CLUSTER.set("")));
+        List<String> others = host.image().directory().users().keySet().stream()
+                .filter(address -> !saved.image().directory().has(address))
+                .toList();
+        if (!others.isEmpty()) {
+            job.report()
+                    .notes
+                    .add("Users who are not in the backup have stayed: " + others.getFirst()
+                            + (others.size() > 1 ? " and " + (others.size() - 1) + " more." : "."));
+        }
+        if (Field.TARGET.entry(host.image()).isEmpty()) {
+            job.report()
+                    .notes
+                    .add("This cluster makes no backups yet: run 'posthouse"
+                            + " backup setup' with --to, --key-file and --take-over.");
+        }
+        return job.summary("");
+    }
+
+    String server(String name, Request.Place place) throws IOException {
+        ClusterImage image = host.newest();
+        String group = (image.named().virtualServers().containsKey(name) ? image : saved.image()).storageGroup(name);
+        if (!point.servers().containsKey(group)) {
+            throw new IOException(point.id() + " has no virtual server '" + name + "', but "
+                    + saved.image().named().virtualServers().keySet());
+        }
+        if (image.version() < saved.image().version()) {
+            throw new IOException(
+                    "the backup is another cluster's: use 'restore cluster', or 'restore mailbox' with --into");
+        }
+        if (!image.virtualServers().containsKey(group)) {
+            configuration.server(group);
+            SortedMap<String, DirectoryImage.User> users =
+                    new TreeMap<>(saved.image().directory().users());
+            users.values()
+                    .removeIf(user -> !user.virtualServer().equals(group)
+                            || image.directory().has(user.address())
+                            || !image.directory()
+                                    .domains()
+                                    .containsKey(user.address()
+                                            .substring(user.address().lastIndexOf('@') + 1)));
+            configuration.directory(new DirectoryImage(new TreeMap<>(), users, new TreeMap<>()), true);
+            place = Request.Place.IN_PLACE;
+        }
+        String below = Restoring.below(place, hasMail(job.live().of(group)), point.id());
+        mail(group, below, false);
+        return job.summary(below);
+    }
+
+    private static boolean hasMail(StoreSnapshot store) throws IOException {
+        for (String user : store.users()) {
+            if (store.account(user).folders().stream().anyMatch(folder -> folder.messages() > 0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void mail(String group, String below, boolean resumed) throws IOException {
+        ClusterImage image = host.newest();
+        Point.Server server = point.servers().get(group);
+        StoreSnapshot live = job.live().of(group);
+        ServerRestore restore = new ServerRestore(
+                server, job.reader(), user -> host.mail(group, user), live, job.age(point), job.report());
+        if (!server.lineage().equals(Point.lineage(image, live.header()))) {
+            restore.skipIds();
+        }
+        if (below.isEmpty()) {
+            restore.quarantine();
+        }
+        Map<String, DirectoryImage.User> present = Restoring.users(image);
+        Map<String, DirectoryImage.User> former = Restoring.users(saved.image());
+        for (String user : server.accounts().keySet()) {
+            if (user.equals(Mailbox.SHARED)
+                    || (present.containsKey(user)
+                            && present.get(user).virtualServer().equals(group))) {
+                restore.account(user, below, resumed);
+            } else if (former.containsKey(user)) {
+                job.report()
+                        .notes
+                        .add(former.get(user).address()
+                                + " was removed since, and is left out; see --into of 'posthouse restore mailbox'.");
+            }
+        }
+        if (below.isEmpty() && restore.services() > 0) {
+            job.report()
+                    .notes
+                    .add("The restored queue of " + image.names().getOrDefault(group, group)
+                            + " is held, since it may have been sent; see 'posthouse queue list'.");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.posthouse.backup;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Objects as files below a folder that exists.
+record FolderStorage(Path root) implements Storage {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderStorage.class);
+
+    @Override
+    public void put(String name, Path file, String sha256) throws IOException {
+        Path target = root.resolve(name);
+        makeFolder(target.getParent());
+        Path part = target.resolveSibling(target.getFileName() + ".part");
+        try {
+            try (FileOutputStream out = new FileOutputStream(part.toFile())) {
+                Files.copy(file, out);
+                out.getFD().sync();
+            }
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            Files.deleteIfExists(part);
+            throw new IOException(root + " cannot be written: " + Report.reason(e), e);
+        }
+        sync(target.getParent());
+    }
+
+    private synchronized void makeFolder(Path folder) throws IOException {
+        if (!folder.equals(root) && !Files.isDirectory(folder)) {
+            makeFolder(folder.getParent());
+            Files.createDirectory(folder);
+            sync(folder.getParent());
+        }
+    }
+
+    private static void sync(Path folder) throws IOException {
+        try (FileChannel channel = FileChannel.open(folder)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public boolean get(String name, Path into) throws IOException {
+        try (OutputStream out = Files.newOutputStream(into);
+                InputStream in = Files.newInputStream(root.resolve(name))) {
+            if (!Repository.salvage(in, out)) {
+                LOG.warn("{} cannot be read to its end", root.resolve(name));
+            }
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    @Override
+    public Map<String, Long> list(String prefix) throws IOException {
+        if (Files.notExists(root.resolve(prefix))) {
+            return Map.of();
+        }
+        try (Stream<Path> files = Files.find(root.resolve(prefix), 2, (_, found) -> found.isRegularFile())) {
+            return files.collect(Collectors.toMap(file -> root.relativize(file).toString(), file -> file.toFile()
+                    .length()));
+        }
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Path file = root.resolve(name);
+        if (Files.deleteIfExists(file) && PathUtils.isEmptyDirectory(file.getParent())) {
+            Files.delete(file.getParent());
+        }
+    }
+}

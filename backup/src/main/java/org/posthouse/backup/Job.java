@@ -1,0 +1,274 @@
+package org.posthouse.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.posthouse.cluster.BackupStatus;
+import org.posthouse.cluster.BackupStatus.Field;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.mailstore.StoreSnapshot;
+
+/// One request while it is carried out, with its temporary files and snapshots. Each method returns a summary.
+final class Job implements Closeable {
+    /// A drill compares the checksums of one in so many packs, each week others.
+    private static final int CHECK_TURNS = 4;
+
+    private final BackupHost host;
+    private final Request request;
+    private final ClusterImage image;
+    private final Path work;
+    private final Instant now;
+    private final Report report;
+    private final Snapshots snapshots;
+
+    Job(BackupHost host, Request request, ClusterImage image, Path parent, Instant now, Report report) {
+        this.host = host;
+        this.request = request;
+        this.image = image;
+        this.work = parent.resolve(UUID.randomUUID().toString());
+        this.now = now;
+        this.report = report;
+        this.snapshots = new Snapshots(host);
+    }
+
+    /// Whether it is about the backup that is set up.
+    boolean regular() {
+        return request.target()
+                .map(given -> given.location().equals(Field.TARGET.text(image)))
+                .orElse(true);
+    }
+
+    private Target target() throws IOException {
+        if (request.target()
+                .filter(given -> !regular() || !given.endpoint().isEmpty())
+                .isPresent()) {
+            return request.target().get();
+        }
+        Registry.Entry entry = Field.STORAGE.entry(image).orElseThrow(() -> new IOException("backups are not set up"));
+        return Json.MAPPER
+                .readValue(entry.value(), Target.class)
+                .withSecret(entry.secret().isEmpty() ? "" : host.open(entry.secret()));
+    }
+
+    private Repository repository() throws IOException {
+        String key = !request.key().isEmpty()
+                ? request.key()
+                : host.open(Field.FINGERPRINT
+                        .entry(image)
+                        .orElseThrow(() -> new IOException("this cluster has no backup key; give it with --key-file"))
+                        .secret());
+        return new Repository(
+                target().storage(),
+                BackupKey.parse(key),
+                Files.createDirectories(
+                        work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
+    }
+
+    private Repository existing() throws IOException {
+        Repository repository = repository();
+        if (!repository.exists()) {
+            throw new IOException(host.node() + " finds no backup in " + target()
+                    + (target().bucket() ? "" : "; is the disk mounted, and its node up?"));
+        }
+        return repository;
+    }
+
+    private Repository adopted(boolean takeOver) throws IOException {
+        if (!target().bucket()) {
+            if (System.getenv("POSTHOUSE_INSTALLED") != null
+                    && target().location().matches("(/var)?/tmp(/.*)?")) {
+                throw new IOException(
+                        "systemd gives the node a temporary folder of its own, and empties it; choose another");
+            }
+            Files.createDirectories(Path.of(target().location()));
+        }
+        Repository repository = repository();
+        if (repository.exists() && !takeOver) {
+            own(repository);
+        }
+        repository.adopt(image.id());
+        return repository;
+    }
+
+    /// The catalog, for changing it. Two clusters would expire each other's restore points.
+    private Repository.Catalog own(Repository repository) throws IOException {
+        Repository.Catalog catalog = repository.catalog();
+        if (!catalog.cluster().isEmpty() && !catalog.cluster().equals(image.id())) {
+            throw new IOException(target()
+                    + " belongs to another cluster. If this one was restored or"
+                    + " recovered from it, run 'posthouse backup setup' with --take-over");
+        }
+        return new Repository.Catalog(image.id(), catalog.points(), catalog.retired(), catalog.damaged());
+    }
+
+    String setUp(Request.Setup setup) throws IOException {
+        long every = setup.everyMillis()
+                .orElse(
+                        Field.EVERY.entry(image).isPresent()
+                                ? Field.EVERY.number(image)
+                                : Duration.ofDays(1).toMillis());
+        String keep = setup.keep()
+                .or(() -> Field.KEEP.entry(image).map(Registry.Entry::value))
+                .orElse(Retention.USUAL);
+        Retention.parse(keep);
+        List<UpdateRegistry.Write> writes = new ArrayList<>(List.of(Field.EVERY.set(every), Field.KEEP.set(keep)));
+        setup.startMillis().ifPresent(start -> writes.add(Field.START.set(start)));
+        Target target = target();
+        if (request.target().isPresent() || !request.key().isEmpty() || setup.takeOver()) {
+            BackupKey key = repository().key();
+            writes.add(Field.FINGERPRINT.set(key.fingerprint()).withSecret(host.seal(key.secret())));
+            writes.add(Field.TARGET.set(target.location()));
+            writes.add(Field.STORAGE
+                    .set(Json.MAPPER.writeValueAsString(target.withSecret("")))
+                    .withSecret(target.bucket() ? host.seal(target.secretKey()) : ""));
+            if (adopted(setup.takeOver()).catalog().points().isEmpty() || !regular()) {
+                writes.add(Field.SINCE.set(now.toEpochMilli()));
+                Stream.of(Schedule.values()).forEach(each -> writes.addAll(each.forgotten()));
+            }
+        }
+        host.require(new UpdateRegistry(writes, ""));
+        return "Backups go to " + target + (target.bucket() || request.target().isEmpty() ? "" : " on " + host.node())
+                + ", "
+                + (every == 0
+                        ? "without a schedule"
+                        : "every "
+                                + Duration.ofMillis(every)
+                                        .toString()
+                                        .substring(2)
+                                        .toLowerCase(Locale.ROOT))
+                + "; kept: " + keep + ".";
+    }
+
+    String confirmKey() throws IOException {
+        String fingerprint = BackupKey.parse(request.key()).fingerprint();
+        if (!fingerprint.equals(Field.FINGERPRINT.text(image))) {
+            throw new IOException("that is key " + fingerprint + "; the backups have " + Field.FINGERPRINT.text(image));
+        }
+        if (existing().catalog().cluster().isEmpty()) {
+            throw new DamagedException(Repository.CATALOG);
+        }
+        host.require(UpdateRegistry.of("a copy of the backup key was confirmed", Field.CONFIRMED.set(fingerprint)));
+        return "This copy of the key opens the backup. Keep it off the cluster's machines.";
+    }
+
+    String backUp(JobLock lock) throws IOException {
+        Repository repository = regular() ? existing() : adopted(false);
+        Repository.Catalog catalog = own(repository);
+        try {
+            Cleanup.sweep(repository, catalog, now); // first, so that a full disk gets room
+        } catch (IOException e) {
+            report.notes.add("Expired backups are not deleted: " + Report.reason(e));
+            warn(report.notes.getLast());
+        }
+        Map<String, StoreSnapshot> stores = snapshots.all();
+        ClusterImage after = host.newest(); // knows every user of the snapshots
+        if (!after.virtualServers().keySet().equals(stores.keySet())) {
+            throw new IOException("a virtual server was created or deleted just now; try again");
+        }
+        Point.Configuration configuration = new Point.Configuration(after, host.keys());
+        try (BackupRun run = new BackupRun(repository, catalog, now, report)) {
+            Point point;
+            try {
+                point = run.write(configuration, stores);
+                lock.confirm();
+            } catch (IOException | RuntimeException e) {
+                run.abandon();
+                throw e;
+            }
+            run.commit(point, regular() ? Optional.of(Retention.parse(Field.KEEP.text(image))) : Optional.empty());
+            report.point = point.id();
+            return "Restore point " + point.id() + " has " + report.progress() + "; "
+                    + Result.size(point.summary().addedBytes()) + " were added to " + target() + " by " + host.node()
+                    + ".";
+        }
+    }
+
+    String drill(JobLock lock) throws IOException {
+        Restoring job = restoring();
+        Point point = job.point(job.points(Long.MAX_VALUE).getFirst());
+        report.point = point.id();
+        new Drill(job.repository(), job.reader(), report).run(point, image, snapshots);
+        Repository.Catalog catalog = job.repository().catalog();
+        catalog.damaged().addAll(job.reader().damaged());
+        long week = now.toEpochMilli() / BackupStatus.DRILL_EVERY_MILLIS;
+        Report older = new Report();
+        Check.run(
+                job.repository(),
+                catalog,
+                pack -> !catalog.damaged().contains(pack) && Math.floorMod(pack.hashCode() + week, CHECK_TURNS) == 0,
+                older);
+        if (!older.problems().isEmpty()) { // The newest point decides whether the drill has succeeded.
+            report.notes.addAll(older.problems());
+            warn(older.problems().getFirst() + "; 'posthouse backup check' names all damage");
+        }
+        noteDamage(job.repository(), catalog, lock);
+        return "The drill has restored and compared " + report.progress() + " from " + point.id() + ".";
+    }
+
+    /// Puts a line into the cluster's history.
+    private void warn(String line) throws IOException {
+        host.require(UpdateRegistry.of(Schedule.shortened(line)));
+    }
+
+    String check(JobLock lock) throws IOException {
+        Repository repository = existing();
+        Repository.Catalog catalog = repository.catalog();
+        long bytes = Check.run(repository, catalog, _ -> true, report);
+        noteDamage(repository, catalog, lock);
+        return "Checked " + Result.size(bytes) + " in " + target() + ".";
+    }
+
+    private void noteDamage(Repository repository, Repository.Catalog catalog, JobLock lock) throws IOException {
+        if (catalog.cluster().equals(image.id())
+                && !catalog.damaged().equals(repository.catalog().damaged())) {
+            lock.confirm();
+            repository.write(catalog);
+        }
+    }
+
+    String forget(String id) throws IOException {
+        Repository repository = existing();
+        Repository.Catalog catalog = own(repository);
+        if (!catalog.points().containsKey(id)) {
+            throw new IOException("there is no restore point '" + id + "'; 'posthouse backup list' shows them");
+        }
+        if (regular() && catalog.points().size() == 1) {
+            throw new IOException(id + " is the only restore point; make another first");
+        }
+        Cleanup.retire(catalog, id::equals, now);
+        repository.write(catalog);
+        return "Restore point " + id + " is given up. A backup frees its space after two days.";
+    }
+
+    String listPoints() throws IOException {
+        report.points.addAll(existing().catalog().points().values());
+        return report.points.isEmpty() ? "There is no restore point yet." : "";
+    }
+
+    Restoring restoring() throws IOException {
+        Repository repository = existing();
+        return new Restoring(host, repository, new PackReader(repository), snapshots, now, report);
+    }
+
+    @Override
+    public void close() throws IOException {
+        snapshots.close();
+        if (Files.exists(work)) {
+            PathUtils.deleteDirectory(work);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
+import org.posthouse.cluster.BackupStatus.Field;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Witness;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs jobs on this node, asked for or on schedule, and records how they end.
+final class Jobs {
+    private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
+
+    /// If no node has begun a job by then, none has the folder: the coordinator tries, so that the failure is
+    /// known.
+    private static final long UNCLAIMED_MILLIS = Duration.ofMinutes(5).toMillis();
+
+    private final BackupHost host;
+    private final Path work;
+    private final InstantSource clock;
+    private final JobLock writer;
+    private final JobLock restorer;
+    private long idleSince;
+
+    /// @param work a folder of its own, which is emptied
+    Jobs(BackupHost host, Path work, InstantSource clock) throws IOException {
+        this.host = host;
+        this.work = work;
+        this.clock = clock;
+        writer = new JobLock(host, Field.WRITER);
+        restorer = new JobLock(host, Field.RESTORER);
+        idleSince = clock.millis();
+        if (Files.isDirectory(work)) {
+            PathUtils.cleanDirectory(work);
+        }
+    }
+
+    /// Does what is due; for one thread.
+    void tick() throws IOException {
+        long now = clock.millis();
+        restorer.clearLapsed(now, (_, _) -> List.of());
+        writer.clearLapsed(now, (job, why) -> Stream.of(Schedule.values())
+                .filter(each -> each.word().equals(job))
+                .flatMap(each -> each.failed(why).stream())
+                .toList());
+        ClusterImage image = host.image();
+        if (Field.WRITER.entry(image).isPresent()) {
+            idleSince = now;
+            return;
+        }
+        Schedule next = Schedule.DRILL.due(image) < Schedule.BACKUP.due(image) ? Schedule.DRILL : Schedule.BACKUP;
+        if (next.due(image) <= now
+                && (reaches(Field.TARGET.text(image))
+                        || (host.coordinates() && Math.max(idleSince, next.due(image)) <= now - UNCLAIMED_MILLIS))) {
+            try {
+                run(next.request(), image, new Report());
+            } catch (IOException e) {
+                LOG.debug("The scheduled {} is not done here: {}", next.word(), Report.reason(e));
+            }
+        }
+    }
+
+    /// Whether this node is one to work with a backup: it has the folder, or it is a bucket.
+    boolean reaches(String location) throws IOException {
+        return Target.at(location).bucket()
+                ? !Witness.is(host.image(), host.node())
+                : Stream.of(Repository.LABEL, "points").anyMatch(name -> Files.exists(Path.of(location, name)));
+    }
+
+    Result run(Request request, Report report) throws IOException {
+        return run(request, host.newest(), report);
+    }
+
+    private Result run(Request request, ClusterImage image, Report report) throws IOException {
+
+        Instant now = clock.instant();
+        try (Job job = new Job(host, request, image, work, now, report)) {
+            Optional<Schedule> none = Optional.empty();
+            Locked writing = new Locked(writer, image, now.toEpochMilli(), report);
+            Locked restoring = new Locked(restorer, image, now.toEpochMilli(), report);
+            return report.done(
+                    switch (request.job()) {
+                        case Request.Setup setup -> writing.run("set-up", none, () -> job.setUp(setup));
+                        case Request.ConfirmKey _ -> job.confirmKey();
+                        case Request.Run _ ->
+                            writing.run(
+                                    job.regular() ? "backup" : "one-off-backup",
+                                    Optional.of(Schedule.BACKUP).filter(_ -> job.regular()),
+                                    () -> job.backUp(writer));
+                        case Request.RunDrill _ ->
+                            writing.run(
+                                    job.regular() ? "drill" : "one-off-drill",
+                                    Optional.of(Schedule.DRILL).filter(_ -> job.regular()),
+                                    () -> job.drill(writer));
+                        case Request.CheckAll _ -> writing.run("check", none, () -> job.check(writer));
+                        case Request.Forget forget -> writing.run("clean-up", none, () -> job.forget(forget.point()));
+                        case Request.ListPoints _ -> job.listPoints();
+                        case Request.ListFolders list ->
+                            new UserRestore(job.restoring(), list.user(), Long.MAX_VALUE).listFolders();
+                        case Request.RestoreCluster r ->
+                            restoring.run("restore", none, () -> new ClusterRestore(job.restoring(), r.at())
+                                    .cluster(r.inPlace()));
+                        case Request.RestoreServer r ->
+                            restoring.run(
+                                    "restore",
+                                    none,
+                                    () -> r.server() + ": "
+                                            + new ClusterRestore(job.restoring(), r.at())
+                                                    .server(r.server(), r.place()));
+                        case Request.RestoreFolders r ->
+                            restoring.run(
+                                    "restore",
+                                    none,
+                                    () -> r.user() + ": "
+                                            + new UserRestore(job.restoring(), r.user(), r.at()).folders(r));
+                        case Request.RestoreMessages r ->
+                            restoring.run(
+                                    "restore",
+                                    none,
+                                    () -> r.user() + ": "
+                                            + new UserRestore(job.restoring(), r.user(), r.at()).messages(r));
+                    });
+        }
+    }
+
+    private interface Work {
+        /// @return its summary
+        String run() throws IOException;
+    }
+
+    private record Locked(JobLock lock, ClusterImage image, long now, Report report) {
+        /// @param recorded as which its outcome shows in the status
+        String run(String name, Optional<Schedule> recorded, Work work) throws IOException {
+            lock.acquire(
+                    image, name, recorded.map(each -> each.begun(image, now)).orElse(List.of()));
+            String summary = "";
+            String failure = "an internal error; see the node's log";
+            try {
+                summary = work.run();
+                failure = report.problems().isEmpty() ? "" : report.problems().getFirst();
+                return summary;
+            } catch (IOException | RuntimeException e) {
+                failure = Report.reason(e);
+                throw e;
+            } finally {
+                end(
+                        Schedule.shortened(failure.isEmpty() ? summary : "the " + name + " failed: " + failure),
+                        recorded,
+                        failure);
+            }
+        }
+
+        private void end(String line, Optional<Schedule> recorded, String failure) {
+            LOG.info("{}", line);
+            try {
+                lock.release(
+                        recorded.isPresent() && failure.isEmpty() ? "" : line,
+                        recorded.map(each -> failure.isEmpty() ? each.succeeded(now) : each.failed(failure))
+                                .orElse(List.of()));
+            } catch (IOException e) {
+                report.notes.add("The cluster has not recorded this: " + e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.posthouse.mail.Flags;
+import org.posthouse.mail.MailboxNames;
+import org.posthouse.mail.Rights;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Acl;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Annotation;
+import org.posthouse.mailstore.FolderWriter;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.RestoreStep;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.StoreSnapshot.Folder;
+import org.posthouse.mailstore.UserMail;
+
+/// Writes saved folders of one virtual server into one store. Each is filled under another name and then takes its own,
+/// so a failure leaves the folder that is there untouched.
+final class MailRestore {
+    private static final String STAGING = "Restore in progress";
+    private static final int SHARED_BODIES_MAX = 100_000;
+
+    private final PackReader reader;
+    private final Function<String, UserMail> mail;
+    private final StoreSnapshot live;
+    private final Report report;
+    private final long ageSeconds;
+
+    /// Where bodies are by now that several messages had, so that they are stored once again.
+    private final Recent<Long, Action.MessageRef> shared = new Recent<>(SHARED_BODIES_MAX);
+
+    /// Whose mail goes where, by names in the store.
+    ///
+    /// @param below `""` for its own place, or a folder with `/` at its end
+    record Route(String from, String to, String below) {
+        String renamed(String user) {
+            return user.equals(from) ? to : user;
+        }
+    }
+
+    /// @param mail by name in the store
+    /// @param live what the store had before
+    /// @param age of the restore point
+    MailRestore(PackReader reader, Function<String, UserMail> mail, StoreSnapshot live, Duration age, Report report) {
+        this.reader = reader;
+        this.mail = mail;
+        this.live = live;
+        this.report = report;
+        this.ageSeconds = Math.max(1, age.toSeconds());
+    }
+
+    /// Restores all that a user had.
+    ///
+    /// @param resumed whether folders that have all their saved messages count as done
+    void account(Point.Account saved, Route route, boolean resumed) throws IOException {
+        List<Folder> folders = saved.mailbox().folders();
+        folders(saved, folders, route, resumed);
+        if (!route.below.isEmpty()) {
+            return;
+        }
+        UserMail user = mail.apply(route.to);
+        Set<String> names = folders.stream().map(Folder::name).collect(Collectors.toSet());
+        for (String name : saved.mailbox().subscriptions()) {
+            if (!names.contains(name)) {
+                user.execute(new Action.Subscribe(user.user(), name, true));
+            }
+        }
+        annotate(user, 0, saved.mailbox().metadata(), route);
+        List<UserMail.Folder> now = user.folders();
+        for (UserMail.Folder extra : now) { // A new user gets Sent and the like; this one may have renamed them.
+            if (!names.contains(extra.name())
+                    && !extra.specialUse().isEmpty()
+                    && extra.uidNext() == 1
+                    && now.stream().noneMatch(other -> other.name().startsWith(extra.name() + "/"))) {
+                user.execute(new Action.Delete(user.user(), extra.name()));
+            }
+        }
+    }
+
+    void folders(Point.Account saved, List<Folder> folders, Route route, boolean resumed) throws IOException {
+        UserMail user = mail.apply(route.to);
+        Map<String, Folder> present = byName(live.account(route.to));
+        Set<String> subscribed = new HashSet<>(saved.mailbox().subscriptions());
+        for (Folder folder : restorable(folders)) {
+            String name = route.below + folder.name();
+            Optional<Folder> old = Optional.ofNullable(present.get(name));
+            if (!MailboxNames.fits(name)) {
+                report.problem(shown(route.from, folder) + ": the name is too long for a place beside; use --in-place");
+                continue;
+            }
+            if (resumed && old.isPresent() && complete(saved, folder, old.get())) {
+                report.count(folder.messages(), folder.bytes());
+            } else {
+                folder(user, saved, folder, route, old);
+            }
+            if (subscribed.contains(folder.name()) || !route.below.isEmpty()) {
+                user.execute(new Action.Subscribe(user.user(), name, true));
+            }
+        }
+    }
+
+    /// Without that of a restore that was under way during the backup.
+    static List<Folder> restorable(List<Folder> folders) {
+        return folders.stream()
+                .filter(folder -> !(folder.name() + "/").startsWith(STAGING + "/"))
+                .toList();
+    }
+
+    static Map<String, Folder> byName(StoreSnapshot.Account account) {
+        return account.folders().stream().collect(Collectors.toMap(Folder::name, folder -> folder));
+    }
+
+    static String shown(String storedAs, Folder folder) {
+        return storedAs.replaceFirst("#\\d+$", "") + ", " + folder.name();
+    }
+
+    private void folder(UserMail user, Point.Account saved, Folder folder, Route route, Optional<Folder> old)
+            throws IOException {
+        Filling filling = new Filling();
+        long id;
+        try {
+            id = filling.fill(user, saved, folder);
+        } catch (IOException e) {
+            if (!(e.getCause() instanceof StoreException refusal && refusal.kind() == StoreException.Kind.GONE)) {
+                throw e;
+            }
+            shared.clear(); // Somebody has already deleted a restored message whose body was to be shared.
+            report.count(-filling.messages, -filling.bytes);
+            filling = new Filling();
+            id = filling.fill(user, saved, folder);
+        }
+        annotate(user, id, folder.metadata(), route);
+        SortedMap<String, Rights> acl = new TreeMap<>();
+        if (route.below.isEmpty() || route.to.equals(Mailbox.SHARED)) {
+            folder.acl().forEach((identifier, letters) -> acl.put(route.renamed(identifier), Rights.of(letters)));
+        }
+        user.execute(new Action.Restore(new RestoreStep.Install(
+                id,
+                route.below + folder.name(),
+                route.below.isEmpty() ? folder.specialUse() : "",
+                new Acl(acl),
+                folder.uidValidity() + ageSeconds,
+                old.map(Folder::id).orElse(0L),
+                old.isEmpty() ? UidSet.EMPTY : alike(live, old.get(), filling.restored.build()))));
+        filling.lost.forEach((why, uids) ->
+                report.problem(shown(route.from, folder) + ": UIDs " + uids.build() + " are not restored: " + why));
+    }
+
+    void annotate(UserMail user, long folderId, List<StoreSnapshot.Metadata> entries, Route route) throws IOException {
+        for (StoreSnapshot.Metadata each : entries) {
+            String whose = each.user().isEmpty()
+                    ? user.user()
+                    : mail.apply(route.renamed(each.user())).user();
+            user.execute(new Action.Annotate(folderId, whose, List.of(new Annotation(each.entry(), each.value()))));
+        }
+    }
+
+    private boolean complete(Point.Account saved, Folder folder, Folder present) throws IOException {
+        return folder.messages() > 0
+                && present.messages() >= folder.messages()
+                && saved(saved, folder, present).count() >= folder.messages();
+    }
+
+    /// The messages of a present folder that a saved one has too.
+    UidSet saved(Point.Account saved, Folder folder, Folder present) throws IOException {
+        LongStream.Builder marks = LongStream.builder();
+        for (StoreSnapshot.Page page : folder.pages()) {
+            for (Point.Item item : reader.tryRead(saved.items(folder, page), Point.Item[].class)
+                    .orElse(new Point.Item[0])) {
+                marks.add(mark(item.message()));
+            }
+        }
+        return alike(live, present, marks.build());
+    }
+
+    /// The messages of a folder that have one of these marks.
+    static UidSet alike(StoreSnapshot store, Folder folder, LongStream marks) throws IOException {
+        long[] sorted = marks.sorted().toArray();
+        UidSet.Builder found = new UidSet.Builder();
+        for (StoreSnapshot.Page page : folder.pages()) {
+            for (StoreSnapshot.Message message : store.messages(folder.id(), page.firstUid())) {
+                if (Arrays.binarySearch(sorted, mark(message)) >= 0) {
+                    found.add(message.uid());
+                }
+            }
+        }
+        return found.build();
+    }
+
+    /// Tells a message from others in any store: by its date, size and checksum.
+    static long mark(StoreSnapshot.Message message) {
+        long odd = 0x9e3779b97f4a7c15L;
+        return (message.date() * odd + message.body().length()) * odd
+                + message.body().crc32c();
+    }
+
+    static Action.NewMessage with(StoreSnapshot.Message message, NewBody body) {
+        return new Action.NewMessage(
+                body, Flags.ofNames(message.flags()), new Action.Stamp(message.date(), message.zoneMinutes()));
+    }
+
+    /// One attempt to fill the staging folder.
+    private final class Filling {
+        final LongStream.Builder restored = LongStream.builder();
+        final Map<String, UidSet.Builder> lost = new TreeMap<>();
+        final Recent<Long, Action.MessageRef> sharing = new Recent<>(SHARED_BODIES_MAX);
+        long messages;
+        long bytes;
+
+        long fill(UserMail user, Point.Account saved, Folder folder) throws IOException {
+            try (FolderWriter writer = user.writer(
+                    Action.ImportFolder.named(STAGING).uids(0, folder.uidNext()).replacing())) {
+                for (StoreSnapshot.Page page : folder.pages()) {
+                    try {
+                        for (Point.Item item : reader.read(saved.items(folder, page), Point.Item[].class)) {
+                            add(writer, item);
+                        }
+                    } catch (DamagedException e) {
+                        lost(e).add(
+                                        Math.max(1, page.firstUid()),
+                                        Math.min(folder.uidNext(), page.firstUid() + StoreSnapshot.PAGE_UIDS) - 1);
+                    }
+                }
+                long id = writer.finish();
+                sharing.moveTo(shared, ref -> new Action.MessageRef(id, ref.uid()));
+                return id;
+            }
+        }
+
+        private void add(FolderWriter writer, Point.Item item) throws IOException {
+            StoreSnapshot.Message message = item.message();
+            Optional<Action.MessageRef> same = shared.get(message.body().bodyId());
+            try (InputStream body = same.isPresent() ? InputStream.nullInputStream() : reader.open(item.eml())) {
+                writer.add(new Action.ImportMessage(
+                        message.uid(), "", with(message, writer.upload(body)), message.saved(), same));
+            } catch (DamagedException e) {
+                lost(e).add(message.uid());
+                return;
+            }
+            if (message.shared() && same.isEmpty()) {
+                sharing.put(message.body().bodyId(), new Action.MessageRef(0, message.uid()));
+            }
+            restored.add(mark(message));
+            messages++;
+            bytes += message.body().length();
+            report.count(1, message.body().length());
+        }
+
+        private UidSet.Builder lost(DamagedException why) {
+            return lost.computeIfAbsent(why.getMessage(), _ -> new UidSet.Builder());
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package org.posthouse.backup;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.apache.commons.io.input.BoundedInputStream;
+
+/// Reads files from packs, each checked before it is handed out. Recent packs stay unpacked on disk, because a folder's
+/// mail is spread over the packs of many runs, which its neighbours need too.
+final class PackReader {
+    private static final long CACHE_BYTES_MAX = 2L << 30;
+    private static final int IN_MEMORY_BYTES_MAX = 1 << 20;
+
+    private final Repository repository;
+    private final long cacheBytesMax;
+    private final LinkedHashMap<String, Path> cache = new LinkedHashMap<>(16, 0.75f, true);
+    private final Set<String> damaged = new TreeSet<>();
+    private long cacheBytes;
+
+    PackReader(Repository repository) {
+        this.repository = repository;
+        this.cacheBytesMax =
+                Math.min(CACHE_BYTES_MAX, repository.work().toFile().getUsableSpace() / 10);
+    }
+
+    /// @throws DamagedException if the file is not as it was written
+    InputStream open(Point.Ref ref) throws IOException {
+        Path pack = unpacked(ref.pack());
+        CRC32C sum = new CRC32C();
+        try (InputStream in = new CheckedInputStream(slice(pack, ref), sum)) {
+            byte[] begin = new byte[(int) Math.min(ref.size(), IN_MEMORY_BYTES_MAX)];
+            boolean whole = begin.length == ref.size();
+            long size = in.readNBytes(begin, 0, begin.length)
+                    + (whole ? 0 : in.transferTo(OutputStream.nullOutputStream()));
+            if (size != ref.size() || (int) sum.getValue() != ref.crc32c()) {
+                damaged.add(ref.pack());
+                throw new DamagedException(ref.pack());
+            }
+            return whole ? new ByteArrayInputStream(begin) : slice(pack, ref);
+        }
+    }
+
+    <T> T read(Point.Ref ref, Class<T> type) throws IOException {
+        try (InputStream in = open(ref)) {
+            return Json.MAPPER.readValue(in, type);
+        }
+    }
+
+    /// Empty if it is damaged.
+    <T> Optional<T> tryRead(Point.Ref ref, Class<T> type) throws IOException {
+        try {
+            return Optional.of(read(ref, type));
+        } catch (DamagedException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Packs in which damage was met.
+    Set<String> damaged() {
+        return damaged;
+    }
+
+    private static InputStream slice(Path pack, Point.Ref ref) throws IOException {
+        return BoundedInputStream.builder()
+                .setInputStream(Channels.newInputStream(FileChannel.open(pack).position(ref.offset())))
+                .setMaxCount(ref.size())
+                .get();
+    }
+
+    private Path unpacked(String name) throws IOException {
+        Path file = cache.get(name);
+        if (file == null) {
+            while (cacheBytes > cacheBytesMax) {
+                Path oldest = cache.pollFirstEntry().getValue();
+                cacheBytes -= Files.size(oldest);
+                Files.delete(oldest);
+            }
+            file = repository.temporary();
+            if (!repository.fetch(name, file)) {
+                damaged.add(name);
+            }
+            cache.put(name, file);
+            cacheBytes += Files.size(file);
+        }
+        return file;
+    }
+}

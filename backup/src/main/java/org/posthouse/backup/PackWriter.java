@@ -1,0 +1,122 @@
+package org.posthouse.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.IOUtils;
+
+/// Packs files into tar archives. Full ones are stored in the background while the next fills.
+final class PackWriter implements Closeable {
+    /// Also bounds what one damaged byte can cost.
+    private static final int PACK_BYTES = 4 << 20;
+
+    private static final int UNDER_WAY_MAX = 2;
+
+    private final Repository repository;
+    private final String prefix;
+    private final FileTime time;
+    private final Map<String, Point.Pack> stored = new ConcurrentHashMap<>();
+    private final Deque<CompletableFuture<Void>> underWay = new ArrayDeque<>();
+    private int count;
+    private String name;
+    private Path file;
+    private TarArchiveOutputStream tar;
+    private long content;
+
+    /// @param kind `mail` or `index`
+    PackWriter(Repository repository, String point, String kind) {
+        this.repository = repository;
+        this.prefix = "packs/" + point + "/" + kind + "-";
+        this.time = FileTime.from(Point.time(point));
+    }
+
+    Point.Ref add(String entryName, Object record) throws IOException {
+        byte[] json = Json.MAPPER.writeValueAsBytes(record);
+        return add(entryName, json.length, new ByteArrayInputStream(json));
+    }
+
+    Point.Ref add(String entryName, long size, InputStream bytes) throws IOException {
+        if (tar == null) {
+            name = prefix + ++count + ".tar.gz.age";
+            file = repository.temporary();
+            tar = new TarArchiveOutputStream(
+                    new BufferedOutputStream(Files.newOutputStream(file), Repository.BUFFER_BYTES), "UTF-8");
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            content = 0;
+        }
+        TarArchiveEntry entry = new TarArchiveEntry(entryName);
+        entry.setSize(size);
+        entry.setMode(0600);
+        entry.setModTime(time);
+        tar.putArchiveEntry(entry);
+        long offset = tar.getBytesWritten();
+        CRC32C sum = new CRC32C();
+        new CheckedInputStream(bytes, sum).transferTo(tar);
+        tar.closeArchiveEntry();
+        content += size;
+        if (tar.getBytesWritten() >= PACK_BYTES) {
+            send();
+        }
+        return new Point.Ref(name, entryName, offset, size, (int) sum.getValue());
+    }
+
+    /// Returns all packs, once they are stored.
+    Map<String, Point.Pack> finish() throws IOException {
+        if (tar != null) {
+            send();
+        }
+        await(0);
+        return stored;
+    }
+
+    private void send() throws IOException {
+        tar.close();
+        tar = null;
+        await(UNDER_WAY_MAX - 1);
+        underWay.add(store(name, file, content));
+    }
+
+    private CompletableFuture<Void> store(String pack, Path plain, long bytes) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        stored.put(pack, repository.store(pack, plain, bytes));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon().name("backup-pack")::start);
+    }
+
+    private void await(int left) throws IOException {
+        try {
+            while (underWay.size() > left) {
+                underWay.remove().join();
+            }
+        } catch (CompletionException e) {
+            throw new IOException(Report.reason(e.getCause()), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        underWay.forEach(each -> each.exceptionally(_ -> null).join());
+        IOUtils.closeQuietly(tar);
+    }
+}

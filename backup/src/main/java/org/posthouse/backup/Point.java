@@ -1,0 +1,88 @@
+package org.posthouse.backup;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.mailstore.Queued;
+import org.posthouse.mailstore.StoreSnapshot;
+
+/// The manifest of a restore point, and the records that it leads to (docs/backup-format.md).
+///
+/// @param cluster a [Configuration]
+/// @param servers by storage group
+/// @param packs all that the point needs, by object name
+record Point(Result.Summary summary, Ref cluster, Map<String, Server> servers, Map<String, Pack> packs) {
+    /// A point's id is its time.
+    static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /// A file in a pack.
+    ///
+    /// @param offset of its bytes in the tar archive
+    record Ref(String pack, String file, long offset, long size, int crc32c) {}
+
+    /// @param size and `sha256`: of the encrypted object
+    /// @param content bytes of all its files
+    /// @param used bytes of those that this point needs
+    record Pack(long size, String sha256, long content, long used) {
+        Pack using(long bytes) {
+            return new Pack(size, sha256, content, bytes);
+        }
+    }
+
+    /// @param keys that nodes keep outside the image, by kind
+    record Configuration(ClusterImage image, Map<String, String> keys) {}
+
+    /// @param lineage the same for two snapshots in which ids mean the same
+    /// @param accounts each an [Account], by name in the store
+    /// @param queue each an array of [Waiting]
+    record Server(
+            String lineage,
+            StoreSnapshot.Header store,
+            Map<String, Ref> accounts,
+            List<Memos> memos,
+            List<Ref> queue) {}
+
+    /// @param listings by [#key]
+    record Account(StoreSnapshot.Account mailbox, Map<String, Listing> listings) {
+        Ref items(StoreSnapshot.Folder folder, StoreSnapshot.Page page) {
+            return listings.get(key(folder, page)).items;
+        }
+
+        static String key(StoreSnapshot.Folder folder, StoreSnapshot.Page page) {
+            return folder.id() + "-" + page.firstUid();
+        }
+    }
+
+    /// The messages of a page.
+    ///
+    /// @param items an array of [Item]
+    /// @param bodies their bytes by pack
+    record Listing(StoreSnapshot.Page page, Ref items, Map<String, Long> bodies) {}
+
+    record Item(StoreSnapshot.Message message, Ref eml) {}
+
+    record Waiting(Queued envelope, Ref eml) {}
+
+    /// @param texts [Texts]
+    record Memos(StoreSnapshot.MemoPage page, Ref texts) {}
+
+    record Texts(SortedMap<String, String> memos) {}
+
+    static Instant time(String id) {
+        return TIME.parse(id, Instant::from);
+    }
+
+    static String lineage(ClusterImage image, StoreSnapshot.Header store) {
+        return image.id() + "/" + store.generation();
+    }
+
+    String id() {
+        return summary.id();
+    }
+}

@@ -1,0 +1,130 @@
+package org.posthouse.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.posthouse.backup.SnapshotService.Read;
+import org.posthouse.mailstore.Queued;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkStream;
+import org.posthouse.wire.Opening;
+
+/// A snapshot that another node holds ([SnapshotService]).
+final class RemoteSnapshot implements StoreSnapshot {
+    /// An answer ends with the body that reaches this. It is taken off the link before a slow storage is waited
+    /// for, since the other side gives up a write after a minute.
+    static final int BATCH_BYTES = 1 << 20;
+
+    private static final int BATCH_BODIES = 500;
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(5);
+
+    private final LinkStream stream;
+    private final DataInputStream in;
+    private final DataOutputStream out;
+    private final Header header;
+
+    RemoteSnapshot(Link node, String group, long least) throws IOException {
+        stream = node.open(opening(group, least));
+        in = new DataInputStream(stream.input());
+        out = new DataOutputStream(new BufferedOutputStream(stream.output()));
+        try {
+            stream.readTimeout(SILENCE_MAX);
+            header = Json.receive(in, Header.class);
+        } catch (IOException e) {
+            stream.close();
+            throw e;
+        }
+    }
+
+    static long applied(Link node, String group) throws IOException {
+        return Json.MAPPER.readValue(node.call(opening(group, 0), new byte[0], Duration.ofSeconds(10)), Long.class);
+    }
+
+    private static Opening opening(String group, long least) {
+        return new Opening(SnapshotService.KIND, new TreeMap<>(Map.of("group", group, "least", Long.toString(least))));
+    }
+
+    private <T> T ask(Class<T> answer, Object... request) throws IOException {
+        for (Object part : request) {
+            Json.send(out, part);
+        }
+        return Json.receive(in, answer);
+    }
+
+    @Override
+    public Header header() {
+        return header;
+    }
+
+    @Override
+    public List<String> users() throws IOException {
+        return List.of(ask(String[].class, Read.USERS));
+    }
+
+    @Override
+    public Account account(String user) throws IOException {
+        return ask(Account.class, Read.ACCOUNT, user);
+    }
+
+    @Override
+    public List<Message> messages(long folderId, long firstUid) throws IOException {
+        return List.of(ask(Message[].class, Read.MESSAGES, folderId, firstUid));
+    }
+
+    @Override
+    public void bodies(List<Long> ids, BodyReader reader) throws IOException {
+        for (int next = 0; next < ids.size(); ) {
+            Json.send(out, Read.BODIES);
+            Json.send(out, ids.subList(next, Math.min(ids.size(), next + BATCH_BODIES)));
+            Map<Long, byte[]> small = new LinkedHashMap<>();
+            for (long length = in.readLong(); length >= 0; length = in.readLong()) {
+                long id = ids.get(next++);
+                if (length < BATCH_BYTES) {
+                    small.put(id, new byte[(int) length]);
+                    in.readFully(small.get(id));
+                } else {
+                    reader.read(
+                            id,
+                            length,
+                            BoundedInputStream.builder()
+                                    .setInputStream(in)
+                                    .setMaxCount(length)
+                                    .get());
+                }
+            }
+            for (var body : small.entrySet()) {
+                reader.read(body.getKey(), body.getValue().length, new ByteArrayInputStream(body.getValue()));
+            }
+        }
+    }
+
+    @Override
+    public List<MemoPage> memoPages() throws IOException {
+        return List.of(ask(MemoPage[].class, Read.MEMO_PAGES));
+    }
+
+    @Override
+    public SortedMap<String, String> memos(MemoPage page) throws IOException {
+        return ask(Point.Texts.class, Read.MEMOS, page).memos();
+    }
+
+    @Override
+    public List<Queued> queued(long afterNumber) throws IOException {
+        return List.of(ask(Queued[].class, Read.QUEUED, afterNumber));
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+    }
+}

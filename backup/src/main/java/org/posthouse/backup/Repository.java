@@ -1,0 +1,218 @@
+package org.posthouse.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/// The objects of a backup in their storage: compressed, then encrypted. All but packs of mail are stored twice, since
+/// much depends on each.
+///
+/// @param work a folder for temporary files
+record Repository(Storage storage, BackupKey key, Path work) {
+    static final String LABEL = "posthouse-backup.json";
+    static final String CATALOG = "catalog.json.gz.age";
+    static final int BUFFER_BYTES = 64 << 10;
+
+    private static final int FORMAT = 1;
+    private static final Pattern POINT = Pattern.compile("points/(\\d{8}T\\d{6}Z)\\.json\\.gz\\.age(\\.copy)?");
+
+    /// The only object that is not encrypted.
+    private record Label(int format, String key) {}
+
+    /// The only object that changes.
+    ///
+    /// @param cluster the id of the one that may write
+    /// @param retired since when, Unix time: expired points, and runs that have not finished
+    /// @param damaged packs on which no new point builds
+    record Catalog(
+            String cluster,
+            NavigableMap<String, Result.Summary> points,
+            Map<String, Long> retired,
+            Set<String> damaged) {}
+
+    /// Whether there is a backup, of which the label may be lost.
+    ///
+    /// @throws IOException if it has another key or a newer format
+    boolean exists() throws IOException {
+        Path file = temporary();
+        Optional<Label> label = storage.get(LABEL, file) ? label(file) : Optional.empty();
+        if (label.isPresent() && label.get().format > FORMAT) {
+            throw new IOException("by its " + LABEL + " the backup has format " + label.get().format
+                    + ", which needs a newer release");
+        }
+        if (label.filter(found -> key.fingerprint().equals(found.key)).isPresent()
+                || read(CATALOG, Catalog.class).isPresent()
+                || !catalog().points.isEmpty()) {
+            return true;
+        }
+        if (label.isPresent() || !storage.list("points/").isEmpty()) {
+            throw new IOException("the backup there is encrypted with "
+                    + label.map(found -> "key " + found.key).orElse("another key") + ", not with " + key.fingerprint()
+                    + "; give that with --key-file");
+        }
+        return false;
+    }
+
+    private static Optional<Label> label(Path file) {
+        try {
+            return Optional.ofNullable(Json.MAPPER.readValue(file.toFile(), Label.class));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Makes it this cluster's, new or not, and reads back what was written.
+    void adopt(String cluster) throws IOException {
+        Path file = Files.write(temporary(), Json.MAPPER.writeValueAsBytes(new Label(FORMAT, key.fingerprint())));
+        storage.put(LABEL, file, Sha256.of(file));
+        Catalog before = catalog();
+        write(new Catalog(cluster, before.points, before.retired, before.damaged));
+        if (!catalog().cluster.equals(cluster)) {
+            throw new IOException("the storage does not give back what was written to it");
+        }
+    }
+
+    /// With the points that are stored but not in it, so that losing it loses no point.
+    Catalog catalog() throws IOException {
+        Catalog catalog = read(CATALOG, Catalog.class)
+                .orElseGet(() -> new Catalog("", new TreeMap<>(), new TreeMap<>(), new TreeSet<>()));
+        for (String name : storage.list("points/").keySet()) {
+            Matcher id = POINT.matcher(name);
+            if (id.matches() && !catalog.points.containsKey(id.group(1)) && !catalog.retired.containsKey(id.group(1))) {
+                point(id.group(1)).ifPresent(point -> catalog.points.put(point.id(), point.summary()));
+            }
+        }
+        return catalog;
+    }
+
+    void write(Catalog catalog) throws IOException {
+        write(CATALOG, catalog);
+    }
+
+    static String pointName(String id) {
+        return "points/" + id + ".json.gz.age";
+    }
+
+    /// Empty if it is missing or damaged.
+    Optional<Point> point(String id) throws IOException {
+        return read(pointName(id), Point.class).filter(point -> point.id().equals(id));
+    }
+
+    void write(String name, Object value) throws IOException {
+        Path plain = temporary();
+        Json.MAPPER.writeValue(plain.toFile(), value);
+        store(name, plain, 0);
+    }
+
+    private <T> Optional<T> read(String name, Class<T> type) throws IOException {
+        Path plain = temporary();
+        try {
+            return fetch(name, plain) ? Optional.of(Json.MAPPER.readValue(plain.toFile(), type)) : Optional.empty();
+        } finally {
+            Files.delete(plain);
+        }
+    }
+
+    /// The names under which an object is stored.
+    static List<String> copies(String name) {
+        return name.contains("/mail-") ? List.of(name) : List.of(name, name + ".copy");
+    }
+
+    /// Stores a temporary file, and deletes it.
+    Point.Pack store(String name, Path plain, long content) throws IOException {
+        Path sealed = temporary();
+        try {
+            try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(sealed), BUFFER_BYTES);
+                    OutputStream out = new FastGzip(key.encrypting(file))) {
+                Files.copy(plain, out);
+            }
+            String sha256 = Sha256.of(sealed);
+            for (String copy : copies(name).reversed()) { // that which is read first decides
+                storage.put(copy, sealed, sha256);
+            }
+            return new Point.Pack(Files.size(sealed), sha256, content, 0);
+        } finally {
+            Files.delete(sealed);
+            Files.delete(plain);
+        }
+    }
+
+    /// Gets an object's content, as far as it can be read.
+    ///
+    /// @return whether that is all of it
+    boolean fetch(String name, Path plain) throws IOException {
+        Path sealed = temporary();
+        try {
+            for (String copy : copies(name)) {
+                if (storage.get(copy, sealed) && unseal(sealed, plain)) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            Files.delete(sealed);
+        }
+    }
+
+    private boolean unseal(Path sealed, Path plain) throws IOException {
+        try (FileChannel file = FileChannel.open(sealed);
+                OutputStream out = Files.newOutputStream(plain, StandardOpenOption.WRITE)) {
+            InputStream in;
+            try {
+                in = new GZIPInputStream(key.decrypting(file), 8192);
+            } catch (IOException | RuntimeException _) {
+                return false;
+            }
+            try (in) {
+                return salvage(in, out);
+            }
+        }
+    }
+
+    /// Copies until reading fails. A failure to write is no damage, and is thrown.
+    ///
+    /// @return whether the end was reached
+    static boolean salvage(InputStream in, OutputStream out) throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        while (true) {
+            int count;
+            try {
+                count = in.read(buffer);
+            } catch (IOException | RuntimeException _) {
+                return false;
+            }
+            if (count < 0) {
+                return true;
+            }
+            out.write(buffer, 0, count);
+        }
+    }
+
+    Path temporary() throws IOException {
+        return Files.createTempFile(work, "", "");
+    }
+
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.posthouse.mail.MailboxNames;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.Queued;
+import org.posthouse.mailstore.RestoreStep;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.UserMail;
+
+/// Restores a virtual server: its accounts, and in their own place also quarantine, memos and the queue.
+final class ServerRestore {
+    /// The account with its bodies, and the table of its records.
+    static final String QUARANTINE = "quarantine";
+
+    /// Memos about work that was under way, as `TABLE/KEY`. It must not be done again, or with other ids.
+    private static final Pattern TRANSIENT =
+            Pattern.compile("(pop3-locks|send-counts|scan-decisions|tallies|quarantine/(removing|scan|untold))/");
+
+    private static final int PIECE_BYTES = 256 << 10;
+
+    private final Point.Server saved;
+    private final PackReader reader;
+    private final StoreSnapshot live;
+    private final Duration age;
+    private final Report report;
+    private final MailRestore mail;
+    private final UserMail store;
+
+    ServerRestore(
+            Point.Server saved,
+            PackReader reader,
+            Function<String, UserMail> users,
+            StoreSnapshot live,
+            Duration age,
+            Report report) {
+        this.saved = saved;
+        this.reader = reader;
+        this.live = live;
+        this.age = age;
+        this.report = report;
+        this.mail = new MailRestore(reader, users, live, age, report);
+        this.store = users.apply(Mailbox.SHARED);
+    }
+
+    /// Passes over all ids that the lost store can have given since the backup.
+    void skipIds() throws IOException {
+        long seconds = Math.max(0, age.toSeconds());
+        store.execute(new Action.Restore(new RestoreStep.SkipIds(
+                saved.store().bodyNext() + (seconds + 100) * 10_000,
+                saved.store().mailboxNext() + 100_000 + seconds / 10)));
+    }
+
+    /// @return empty if it cannot be read
+    Optional<Point.Account> account(String user, String below, boolean resumed) throws IOException {
+        Optional<Point.Account> account = read(saved.accounts().get(user), Point.Account.class, "the mail of " + user);
+        if (account.isPresent()) {
+            mail.account(account.get(), new MailRestore.Route(user, user, below), resumed);
+        }
+        return account;
+    }
+
+    /// Records name messages by UID, so a record must never meet another message than its own.
+    void quarantine() throws IOException {
+        if (saved.accounts().containsKey(QUARANTINE)) {
+            Optional<Point.Account> account =
+                    read(saved.accounts().get(QUARANTINE), Point.Account.class, "the quarantine");
+            if (account.isEmpty()) {
+                return;
+            }
+            StoreSnapshot.Folder held =
+                    MailRestore.byName(account.get().mailbox()).get(MailboxNames.INBOX);
+            StoreSnapshot.Folder present =
+                    MailRestore.byName(live.account(QUARANTINE)).get(MailboxNames.INBOX);
+            if (present != null && collides(present, mail.saved(account.get(), held, present), held.uidNext())) {
+                report.problem("the quarantine is not restored over other messages:"
+                        + " delete those, then restore the server --in-place");
+                return;
+            }
+            mail.account(account.get(), new MailRestore.Route(QUARANTINE, QUARANTINE, ""), false);
+        }
+        memos(QUARANTINE::equals);
+    }
+
+    private boolean collides(StoreSnapshot.Folder present, UidSet same, long uidNext) throws IOException {
+        for (StoreSnapshot.Page page : present.pages()) {
+            if (live.messages(present.id(), page.firstUid()).stream()
+                    .anyMatch(each -> each.uid() < uidNext && !same.contains(each.uid()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// All that belongs to no account.
+    ///
+    /// @return how many messages the queue has got
+    int services() throws IOException {
+        mail.annotate(store, 0, saved.store().metadata(), new MailRestore.Route("", "", ""));
+        memos(table -> !table.equals(QUARANTINE));
+        Set<String> waiting = new HashSet<>();
+        for (List<Queued> some = live.queued(0);
+                !some.isEmpty();
+                some = live.queued(some.getLast().number())) {
+            some.forEach(each -> waiting.add(each.deliveryId()));
+        }
+        int count = 0;
+        for (Point.Ref ref : saved.queue()) {
+            for (Point.Waiting each :
+                    read(ref, Point.Waiting[].class, "a part of the queue").orElse(new Point.Waiting[0])) {
+                count +=
+                        !waiting.contains(each.envelope().deliveryId()) && requeue(each.envelope(), each.eml()) ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
+    /// What the store has under a key is newer, and stays.
+    private void memos(Predicate<String> tables) throws IOException {
+        Map<String, List<StoreSnapshot.MemoPage>> present =
+                live.memoPages().stream().collect(Collectors.groupingBy(StoreSnapshot.MemoPage::table));
+        for (Point.Memos page : saved.memos()) {
+            String table = page.page().table();
+            if (!tables.test(table)) {
+                continue;
+            }
+            SortedMap<String, String> memos = read(page.texts(), Point.Texts.class, "the table " + table)
+                    .map(Point.Texts::memos)
+                    .orElseGet(TreeMap::new);
+            memos.keySet().removeIf(key -> TRANSIENT.matcher(table + "/" + key).lookingAt());
+            List<StoreSnapshot.MemoPage> pages = present.getOrDefault(table, List.of());
+            for (int i = 0;
+                    i < pages.size() && !memos.isEmpty() && pages.get(i).from().compareTo(memos.lastKey()) <= 0;
+                    i++) {
+                if (i + 1 == pages.size() || pages.get(i + 1).from().compareTo(memos.firstKey()) > 0) {
+                    memos.keySet().removeAll(live.memos(pages.get(i)).keySet());
+                }
+            }
+            if (!memos.isEmpty()) {
+                store.execute(new Action.Remember(table, memos));
+            }
+        }
+    }
+
+    private boolean requeue(Queued envelope, Point.Ref eml) throws IOException {
+        long id = ThreadLocalRandom.current().nextLong();
+        try (InputStream in = reader.open(eml)) {
+            for (long offset = 0; offset == 0 || offset < eml.size(); offset += PIECE_BYTES) {
+                store.execute(new Action.Restore(new RestoreStep.Stage(
+                        new Action.Piece(id, offset, new NewBody.Inline(in.readNBytes(PIECE_BYTES))))));
+            }
+        } catch (DamagedException e) {
+            report.problem("the queued message " + envelope.deliveryId() + " from <" + envelope.sender()
+                    + "> is not restored: " + e.getMessage());
+            return false;
+        }
+        Action.Deliver message = new Action.Deliver(
+                envelope.deliveryId(), List.of(), new NewBody.Staged(id, eml.size(), eml.crc32c()), envelope.stamp());
+        store.execute(new Action.Restore(new RestoreStep.Requeue(
+                new Action.Enqueue(message, envelope.sender(), envelope.onward(), envelope.attributes()))));
+        return true;
+    }
+
+    private <T> Optional<T> read(Point.Ref ref, Class<T> type, String what) throws IOException {
+        try {
+            return Optional.of(reader.read(ref, type));
+        } catch (DamagedException e) {
+            report.problem(what + " is not restored: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.posthouse.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.wire.Link;
+import org.posthouse.wire.LinkService;
+import org.posthouse.wire.LinkStream;
+import org.posthouse.wire.Opening;
+
+/// Lets other nodes read this node's replicas ([RemoteSnapshot]). A call tells how far a replica is; a stream holds a
+/// snapshot for as long as it lasts.
+record SnapshotService(BackupHost host) implements LinkService {
+    static final String KIND = "backup-snapshot";
+
+    private static final Duration CATCH_UP = Duration.ofSeconds(10);
+    private static final Duration UNUSED_MAX = Duration.ofDays(7);
+
+    /// A method of [StoreSnapshot]; its argument follows.
+    enum Read {
+        USERS,
+        ACCOUNT,
+        MESSAGES,
+        BODIES,
+        MEMO_PAGES,
+        MEMOS,
+        QUEUED
+    }
+
+    long applied(String group) throws IOException {
+        return replica(group).applied().index();
+    }
+
+    /// @param least the log entry that it must include
+    StoreSnapshot take(String group, long least) throws IOException {
+        long end = System.nanoTime() + CATCH_UP.toNanos();
+        while (applied(group) < least) {
+            if (System.nanoTime() - end > 0) {
+                throw new IOException("its replica is behind");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+        }
+        return StoreSnapshot.of(replica(group));
+    }
+
+    private StorageGroup replica(String group) throws IOException {
+        return host.replica(group).orElseThrow(() -> new IOException("it has no replica open"));
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+        return Json.MAPPER.writeValueAsBytes(applied(head.field("group")));
+    }
+
+    @Override
+    public void stream(Link from, LinkStream stream) {
+        try (StoreSnapshot store = take(
+                stream.opening().field("group"), Long.parseLong(stream.opening().field("least")))) {
+            stream.readTimeout(UNUSED_MAX);
+            DataInputStream in = new DataInputStream(stream.input());
+            DataOutputStream out =
+                    new DataOutputStream(new BufferedOutputStream(stream.output(), Repository.BUFFER_BYTES));
+            Json.send(out, store.header());
+            while (true) {
+                answer(store, in, out);
+                out.flush();
+            }
+        } catch (EOFException _) {
+            stream.close();
+        } catch (IOException | RuntimeException e) {
+            stream.reset(Report.reason(e));
+        }
+    }
+
+    private static void answer(StoreSnapshot store, DataInputStream in, DataOutputStream out) throws IOException {
+        switch (Json.receive(in, Read.class)) {
+            case USERS -> Json.send(out, store.users());
+            case ACCOUNT -> Json.send(out, store.account(Json.receive(in, String.class)));
+            case MESSAGES -> Json.send(out, store.messages(Json.receive(in, Long.class), Json.receive(in, Long.class)));
+            case BODIES -> bodies(store, Json.receive(in, Long[].class), out);
+            case MEMO_PAGES -> Json.send(out, store.memoPages());
+            case MEMOS -> Json.send(out, new Point.Texts(store.memos(Json.receive(in, StoreSnapshot.MemoPage.class))));
+            case QUEUED -> Json.send(out, store.queued(Json.receive(in, Long.class)));
+        }
+    }
+
+    /// Sends the first few, each behind its length, then -1.
+    private static void bodies(StoreSnapshot store, Long[] ids, DataOutputStream out) throws IOException {
+        long[] sent = {0};
+        for (int i = 0; i < ids.length && sent[0] < RemoteSnapshot.BATCH_BYTES; i++) {
+            store.bodies(List.of(ids[i]), (_, length, bytes) -> {
+                out.writeLong(length);
+                sent[0] += bytes.transferTo(out);
+            });
+        }
+        out.writeLong(-1);
+    }
+}

@@ -1,0 +1,273 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.mail.Flags;
+import org.posthouse.mail.UnicodeCasemap;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FolderWriter;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.StoreSnapshot.Folder;
+
+/// `restore mailbox`, `folder` and `message`. Each looks back through the restore points for the newest that has what
+/// is wanted, since people seldom know when they lost it.
+final class UserRestore {
+    private static final String SHARED = Mailbox.SHARED + ":";
+    private static final int MATCHES_MAX = 200;
+
+    private final Restoring job;
+    private final Report report;
+    private final ClusterImage image;
+    private final String user;
+    private final Iterator<String> points;
+    private Optional<Home> home = Optional.empty();
+
+    /// Where somebody's mail is.
+    private record Home(String group, String storedAs) {}
+
+    /// The mailbox in one restore point.
+    private record Version(Point point, Point.Account account) {
+        List<Folder> folders() {
+            return account.mailbox().folders();
+        }
+    }
+
+    private record Found(Result.Match match, Point.Item item, String point) {}
+
+    /// @param user an address, or `shared:SERVER`
+    UserRestore(Restoring job, String user, long at) throws IOException {
+        this.job = job;
+        this.report = job.report();
+        this.image = job.host().newest();
+        this.user = user;
+        this.points = job.points(at).iterator();
+    }
+
+    private static Optional<Home> home(ClusterImage image, String user) {
+        if (user.startsWith(SHARED)) {
+            return Optional.of(new Home(image.storageGroup(user.substring(SHARED.length())), Mailbox.SHARED))
+                    .filter(found -> image.virtualServers().containsKey(found.group));
+        }
+        return Optional.ofNullable(image.directory().users().get(user))
+                .or(() -> image.directory().removed(user).map(DirectoryImage.Removed::user))
+                .map(found -> new Home(found.virtualServer(), found.storedAs()));
+    }
+
+    /// The next older version, always of the same person: an address may have been somebody else's before.
+    private Optional<Version> older() throws IOException {
+        while (points.hasNext()) {
+            String id = points.next();
+            try {
+                Point point = job.point(id);
+                Optional<Home> whose = home.or(() ->
+                        home(image, user).filter(now -> account(point, now).isPresent()));
+                whose = whose.isPresent()
+                        ? whose
+                        : home(
+                                job.reader()
+                                        .read(point.cluster(), Point.Configuration.class)
+                                        .image(),
+                                user);
+                Optional<Point.Ref> ref = whose.flatMap(found -> account(point, found));
+                if (ref.isPresent()) {
+                    home = whose;
+                    return Optional.of(new Version(point, job.reader().read(ref.get(), Point.Account.class)));
+                }
+            } catch (DamagedException e) {
+                report.problem(id + " is passed over: " + e.getMessage());
+            }
+        }
+        if (home.isEmpty()) {
+            throw new IOException("no readable restore point has mail of " + user);
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Point.Ref> account(Point point, Home home) {
+        return Optional.ofNullable(point.servers().get(home.group))
+                .map(server -> server.accounts().get(home.storedAs));
+    }
+
+    private Home destination(String into) throws IOException {
+        if (!into.isEmpty()) {
+            return home(image, into).orElseThrow(() -> new IOException("there is no user " + into));
+        }
+        return home(image, user)
+                .filter(now -> now.storedAs.equals(home.orElseThrow().storedAs))
+                .orElseThrow(() -> new IOException(
+                        "the " + user + " of the backup is no user here; say who gets the mail with --into ADDRESS"));
+    }
+
+    String listFolders() throws IOException {
+        Map<String, Result.Folder> all = new TreeMap<>();
+        for (Optional<Version> version = older(); version.isPresent(); version = older()) {
+            for (Folder folder : version.get().folders()) {
+                all.merge(
+                        folder.name(),
+                        new Result.Folder(
+                                folder.name(),
+                                folder.messages(),
+                                folder.bytes(),
+                                version.get().point.id()),
+                        (newer, older) -> newer.messages() == 0 && older.messages() > 0 ? older : newer);
+            }
+        }
+        report.folders.addAll(all.values());
+        return "";
+    }
+
+    String folders(Request.RestoreFolders request) throws IOException {
+        Version chosen = newestWith(request.folder());
+        List<Folder> folders = tree(chosen, request.folder());
+        Home to = destination(request.into());
+        StoreSnapshot live = job.live().of(to.group);
+        Map<String, Folder> present = MailRestore.byName(live.account(to.storedAs));
+        boolean occupied = folders.stream()
+                .map(folder -> present.get(folder.name()))
+                .anyMatch(folder -> folder != null && folder.messages() > 0);
+        report.point = chosen.point.id();
+        var route = new MailRestore.Route(
+                home.orElseThrow().storedAs, to.storedAs, Restoring.below(request.place(), occupied, report.point));
+        MailRestore restore = new MailRestore(
+                job.reader(), name -> job.host().mail(to.group, name), live, job.age(chosen.point), report);
+        if (request.folder().isEmpty()) {
+            restore.account(chosen.account, route, false);
+        } else {
+            restore.folders(chosen.account, folders, route, false);
+        }
+        return job.summary(route.below());
+    }
+
+    /// The newest version in which the folder has mail, or else exists.
+    private Version newestWith(String name) throws IOException {
+        Optional<Version> empty = Optional.empty();
+        for (Optional<Version> version = older(); version.isPresent(); version = older()) {
+            List<Folder> folders = tree(version.get(), name);
+            if (folders.stream().anyMatch(folder -> folder.messages() > 0)) {
+                return version.get();
+            }
+            empty = empty.isEmpty() && !folders.isEmpty() ? version : empty;
+        }
+        return empty.orElseThrow(() -> new IOException("no readable restore point has a folder '" + name + "' of "
+                + user + "; 'posthouse backup list " + user + "' shows the folders"));
+    }
+
+    /// A folder with those below it. Case counts only where it tells two apart.
+    private static List<Folder> tree(Version version, String typed) {
+        String name = typed.replaceAll("^/|/$", "");
+        UnaryOperator<String> key =
+                version.folders().stream().anyMatch(folder -> folder.name().equals(name))
+                        ? text -> text
+                        : UnicodeCasemap::key;
+        return version.folders().stream()
+                .filter(folder ->
+                        typed.isEmpty() || key.apply(folder.name() + "/").startsWith(key.apply(name + "/")))
+                .toList();
+    }
+
+    String messages(Request.RestoreMessages request) throws IOException {
+        List<Found> found = search(new WordSearch(request.words()));
+        if (!request.picked().isEmpty() && !request.picked().contains("all")) {
+            found.removeIf(each -> !request.picked().contains(each.match.id()));
+        }
+        found.forEach(each -> report.matches.add(each.match));
+        if (found.isEmpty() || (found.size() > 1 && request.picked().isEmpty())) {
+            report.problem(
+                    found.isEmpty()
+                            ? "no message matches"
+                            : found.size() + " messages match; add --pick ID, or --pick all");
+            return "Nothing is restored.";
+        }
+        Home to = destination(request.into());
+        StoreSnapshot live = job.live().of(to.group);
+        Map<String, Folder> present = MailRestore.byName(live.account(to.storedAs));
+        report.point = found.getFirst().point;
+        String below = Restoring.below(request.place(), false, report.point);
+        for (Found each : found) {
+            String name = below + each.match.folder();
+            StoreSnapshot.Message message = each.item.message();
+            if (present.containsKey(name)
+                    && !MailRestore.alike(live, present.get(name), LongStream.of(MailRestore.mark(message)))
+                            .isEmpty()) {
+                report.notes.add(each.match.id() + " is still in " + name + ".");
+                continue;
+            }
+            Action.ImportFolder folder = Action.ImportFolder.named(name);
+            try (FolderWriter writer = job.host()
+                            .mail(to.group, to.storedAs)
+                            .writer(present.containsKey(name) ? folder : folder.subscribe());
+                    InputStream body = job.reader().open(each.item.eml())) {
+                writer.add(
+                        0,
+                        "",
+                        Flags.ofNames(message.flags()).minus(Flags.of(Flags.DELETED)),
+                        new Action.Stamp(message.date(), message.zoneMinutes()),
+                        body);
+                writer.finish();
+            }
+            report.count(1, message.body().length());
+        }
+        return job.summary(below);
+    }
+
+    /// Reads each message once, however many restore points have it.
+    private List<Found> search(WordSearch words) throws IOException {
+        List<Found> found = new ArrayList<>();
+        Set<Point.Ref> listings = new HashSet<>();
+        Set<Long> seen = new HashSet<>();
+        for (Optional<Version> version = older(); version.isPresent(); version = older()) {
+            for (Folder folder : version.get().folders()) {
+                for (StoreSnapshot.Page page : folder.pages()) {
+                    Point.Ref ref = version.get().account.items(folder, page);
+                    Optional<Point.Item[]> items =
+                            listings.add(ref) ? job.reader().tryRead(ref, Point.Item[].class) : Optional.empty();
+                    for (Point.Item item : items.orElse(new Point.Item[0])) {
+                        String point = version.get().point.id();
+                        match(words, folder, item, seen).ifPresent(match -> found.add(new Found(match, item, point)));
+                    }
+                    if (found.size() > MATCHES_MAX) {
+                        throw new IOException("more than " + MATCHES_MAX + " messages match; give more words");
+                    }
+                }
+            }
+        }
+        job.reader()
+                .damaged()
+                .forEach(pack -> report.notes.add(pack + " is missing or damaged, and was not searched to its end."));
+        return found;
+    }
+
+    private Optional<Result.Match> match(WordSearch words, Folder folder, Point.Item item, Set<Long> seen)
+            throws IOException {
+        long mark = MailRestore.mark(item.message());
+        if (seen.contains(mark)) {
+            return Optional.empty();
+        }
+        try (InputStream body = job.reader().open(item.eml())) {
+            seen.add(mark);
+            return words.match(body)
+                    .map(header -> new Result.Match(
+                            HexFormat.of().toHexDigits((int) mark),
+                            folder.name(),
+                            item.message().date(),
+                            WordSearch.field(header, "From"),
+                            WordSearch.field(header, "Subject")));
+        } catch (DamagedException _) {
+            return Optional.empty();
+        }
+    }
+}

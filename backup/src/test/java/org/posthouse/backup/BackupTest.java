@@ -1,0 +1,129 @@
+package org.posthouse.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.StoreSnapshot;
+
+class BackupTest extends WithBackup {
+    @Test
+    void bodiesAreStoredOnce() throws IOException {
+        node.append(ANN, "INBOX", "one");
+        node.append(ANN, "INBOX", "two");
+        assertThat(pack(backUp(), "index-2")).exists();
+        assertThat(pack(backUp(), "index-2")).as("beside the configuration").doesNotExist();
+        node.execute(new Action.Move(node.id(ANN, "INBOX"), UidSet.of(1), node.id(ANN, "Sent")));
+        assertThat(pack(backUp(), "mail-1")).doesNotExist();
+        assertThat(node.run(new Request.RunDrill()).problems()).isEmpty();
+    }
+
+    @Test
+    void aSnapshotHoldsItsBodies() throws IOException {
+        node.append(ANN, "INBOX", "one");
+        long inbox = node.id(ANN, "INBOX");
+        try (StoreSnapshot snapshot = StoreSnapshot.of(node.store().group());
+                Stream<Path> segments = Files.list(dir.resolve("old/store/segments"))) {
+            node.execute(new Action.Remove(inbox, UidSet.of(1)));
+            assertThat(segments).isNotEmpty().allMatch(file -> file.toFile().delete());
+            ByteArrayOutputStream read = new ByteArrayOutputStream();
+            snapshot.bodies(
+                    List.of(snapshot.messages(inbox, 0).getFirst().body().bodyId()),
+                    (_, _, bytes) -> bytes.transferTo(read));
+            assertThat(read.toString(UTF_8)).isEqualTo("one");
+        }
+    }
+
+    @Test
+    void deletedMailFreesItsSpaceDaysAfterItsLastPoint() throws IOException {
+        node.run(new Request.Setup(Optional.empty(), Optional.empty(), Optional.of("1d"), false));
+        node.append(ANN, "INBOX", noise(10));
+        node.append(ANN, "INBOX", "stays");
+        Path first = pack(backUp(), "mail-1");
+        node.execute(new Action.Remove(node.id(ANN, "INBOX"), UidSet.of(1)));
+        for (int day = 1; day <= 4; day++) {
+            assertThat(first).exists();
+            node.now = node.now.plus(Duration.ofDays(1));
+            assertThat(List.of(backUp())).isEqualTo(points());
+        }
+        assertThat(first).doesNotExist();
+        assertThat(restoreFolder("INBOX", Request.Place.BESIDE).messages()).isEqualTo(1);
+    }
+
+    @Test
+    void theScheduleRunsBackupsAndDrillsAndMissesAnUnmountedDisk() throws IOException {
+        node.now = Instant.parse("2026-03-02T23:00:00Z");
+        node.jobs.tick();
+        node.jobs.tick();
+        node.jobs.tick();
+        assertThat(points()).containsExactly("20260302T230000Z");
+        assertThat(Instant.ofEpochMilli(Schedule.BACKUP.due(node.image()))).isEqualTo("2026-03-03T00:00:00Z");
+        assertThat(Instant.ofEpochMilli(Schedule.DRILL.due(node.image()))).isEqualTo("2026-03-09T23:00:00Z");
+        Files.move(backup, dir.resolve("unmounted"));
+        node.now = Instant.parse("2026-03-03T00:10:00Z");
+        node.jobs.tick();
+        assertThat(node.status().backupFailure()).contains("mounted");
+        assertThat(backup).doesNotExist();
+        assertThat(Instant.ofEpochMilli(Schedule.BACKUP.due(node.image()))).isEqualTo("2026-03-03T00:40:00Z");
+    }
+
+    @Test
+    void theSetUpEndsWithACopyOfTheRightKey() throws IOException {
+        String other = BackupKey.generate().secret();
+        assertThatThrownBy(() -> node.run(new Request(Optional.empty(), other, new Request.ConfirmKey())))
+                .hasMessageContaining(KEY.fingerprint());
+        assertThatThrownBy(() -> node.run(new Request(Optional.empty(), other, SETUP)))
+                .hasMessageContaining(KEY.fingerprint());
+        assertThatThrownBy(() -> BackupKey.parse(other.substring(0, 73) + (other.endsWith("Q") ? "P" : "Q")))
+                .hasMessageContaining("wrong character");
+        assertThat(node.status().problems(0)).hasSize(1);
+        String typed = KEY.secret().toLowerCase(Locale.ROOT).replaceAll(".{20}", "$0 \r\n");
+        Path copy = Files.writeString(dir.resolve("copy"), typed, StandardCharsets.UTF_16);
+        node.run(new Request(Optional.empty(), BackupKey.read(copy).secret(), new Request.ConfirmKey()));
+        assertThat(node.status().problems(0)).isEmpty();
+    }
+
+    /// Also keeps the names of the format's fields from changing.
+    @Test
+    void theManualsScriptReadsMailWithStandardTools() throws Exception {
+        assumeTrue(
+                Stream.of("age", "jq").allMatch(tool -> Files.isExecutable(Path.of("/usr/bin", tool))),
+                "needs the packages age and jq");
+        node.append(ANN, "INBOX", noise(300));
+        backUp();
+        node.append(ANN, "INBOX", "second", "\\Seen");
+        backUp();
+        Path out = Files.createDirectory(dir.resolve("out"));
+        ProcessBuilder shell = new ProcessBuilder(
+                "sh",
+                "-ec",
+                Files.readString(Path.of("../docs/backup-format.md")).split("```(sh)?", -1)[1]);
+        shell.environment()
+                .putAll(Map.of(
+                        "BACKUP",
+                        backup.toString(),
+                        "KEY",
+                        Files.writeString(dir.resolve("key"), KEY.secret()).toString()));
+        Process process =
+                shell.directory(out.toFile()).redirectErrorStream(true).start();
+        assertThat(process.inputReader(UTF_8).lines())
+                .containsExactly(ANN + "\tINBOX\t1\tvs1/mail/1.eml", ANN + "\tINBOX\t2\tvs1/mail/2.eml");
+        assertThat(out.resolve("vs1/mail/1.eml")).hasContent(noise(300));
+    }
+}

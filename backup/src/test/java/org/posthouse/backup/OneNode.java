@@ -1,0 +1,248 @@
+package org.posthouse.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.posthouse.cluster.BackupStatus;
+import org.posthouse.cluster.Change;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Coordinator;
+import org.posthouse.cluster.Decision;
+import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.cluster.Event;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.Reply;
+import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.mail.Flags;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.FolderWriter;
+import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreMemory;
+import org.posthouse.mailstore.StoreService;
+import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.replication.LocalLog;
+import org.posthouse.wire.Link;
+
+/// A cluster of one node in this process: real decisions and stores, no replication and no links.
+final class OneNode implements BackupHost, AutoCloseable {
+    static final String ANN = "ann@example.org";
+    static final String BOB = "bob@example.org";
+
+    final Jobs jobs;
+    String unreachable = "";
+    Instant now = Instant.parse("2026-03-02T12:00:00Z");
+    Map<String, String> keys = Map.of("secret-keys", UUID.randomUUID().toString());
+
+    private final Path folder;
+    private final StoreMemory memory = new StoreMemory();
+    private final StoreService store;
+    private ClusterImage image;
+
+    OneNode(Path folder, String... users) throws IOException {
+        this.folder = folder;
+        image = new FirstPlan(
+                        UUID.randomUUID().toString(),
+                        "test",
+                        List.of(new FirstPlan.PlannedNode(node(), "127.0.0.1", 1, 2, "")),
+                        List.of(new FirstPlan.PlannedServer(
+                                "vs1",
+                                List.of(new FirstPlan.PlannedResource(
+                                        "store", ResourceTypeFacts.STORAGE_GROUP.name(), new TreeMap<>(), List.of())))),
+                        List.of("example.org"))
+                .image(0);
+        apply(new Event.OpenRecorded("vs1", node(), new OpenEpoch(1, 1), 0));
+        for (String user : users) {
+            apply(new Event.UserPut(new DirectoryImage.User(user, "hash of " + node(), "vs1", true, 0)));
+        }
+        StorageGroup group = new StorageGroup(
+                folder.resolve("store"),
+                memory,
+                StoreSettings.defaults().withUses(Map.of("Sent", "\\Sent")),
+                new Gate("n1.1"));
+        store = StoreService.openAlone(group, new LocalLog(group));
+        jobs = new Jobs(this, folder.resolve("work"), () -> now);
+    }
+
+    void apply(Event... events) {
+        image = image.apply(new Change(image.version(), now.toEpochMilli(), List.of(events)))
+                .image();
+    }
+
+    StoreService store() {
+        return store;
+    }
+
+    <R> R execute(Action<R> action) {
+        return store.execute(CommandId.NONE, action, Duration.ofMinutes(1));
+    }
+
+    long id(String user, String name) {
+        return store.mailbox(user, name).orElseThrow().id();
+    }
+
+    void append(String user, String name, String text, String... flags) throws IOException {
+        try (FolderWriter writer = mail("vs1", user).writer(Action.ImportFolder.named(name))) {
+            writer.add(new Action.ImportMessage(
+                    0,
+                    "",
+                    new Action.NewMessage(
+                            writer.upload(new ByteArrayInputStream(text.getBytes(UTF_8))),
+                            Flags.ofNames(List.of(flags)),
+                            new Action.Stamp(1_000_000 + text.length(), -90)),
+                    2_000_000,
+                    Optional.empty()));
+            writer.finish();
+        }
+    }
+
+    List<MessageRow> rows(String user, String name) {
+        return store.messages(id(user, name), UidSet.range(1, 0xffffffffL));
+    }
+
+    /// Each as `UID TEXT`.
+    List<String> texts(String user, String name) {
+        return rows(user, name).stream()
+                .map(row -> row.uid() + " " + text(row.bodyId()))
+                .toList();
+    }
+
+    String text(long bodyId) {
+        try (MailStore.Body body = store.body(bodyId)) {
+            byte[] bytes = new byte[(int) body.length()];
+            return new String(bytes, 0, body.read(0, bytes, 0, bytes.length), UTF_8);
+        }
+    }
+
+    /// All that a client can learn of a user's mail, but for ids.
+    List<Object> seen(String user) {
+        List<Object> all = new ArrayList<>(List.of(
+                store.subscriptions(user),
+                store.annotations(0, user),
+                store.usage(user),
+                store.grantedTo(user).size()));
+        for (Mailbox each : store.mailboxes(user)) {
+            all.add(List.of(
+                    each.name(),
+                    each.specialUse(),
+                    each.acl(),
+                    store.status(each.id()).uidNext(),
+                    store.annotations(each.id(), ANN),
+                    store.annotations(each.id(), BOB)));
+            rows(user, each.name())
+                    .forEach(row -> all.add(List.of(
+                            row.uid(),
+                            new TreeSet<>(row.flags().names()),
+                            row.internalDateSeconds(),
+                            row.zoneMinutes(),
+                            row.savedSeconds(),
+                            Sha256.of(text(row.bodyId())))));
+        }
+        return all;
+    }
+
+    Result run(Request.Job job) throws IOException {
+        return run(new Request(job));
+    }
+
+    Result run(Request request) throws IOException {
+        now = now.plusSeconds(1);
+        return jobs.run(Json.MAPPER.readValue(Json.MAPPER.writeValueAsBytes(request), Request.class), new Report());
+    }
+
+    BackupStatus status() {
+        return BackupStatus.of(image);
+    }
+
+    @Override
+    public String node() {
+        return folder.getFileName().toString();
+    }
+
+    @Override
+    public boolean coordinates() {
+        return true;
+    }
+
+    @Override
+    public ClusterImage image() {
+        return image;
+    }
+
+    @Override
+    public ClusterImage newest() {
+        return image;
+    }
+
+    @Override
+    public Reply submit(Command command) {
+        Decision decision = Coordinator.decide(
+                image, new Command.Request(UUID.randomUUID().toString(), command), now.toEpochMilli());
+        apply(decision.events().toArray(Event[]::new));
+        return decision.reply();
+    }
+
+    @Override
+    public Optional<Link> link(String node) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<StorageGroup> replica(String group) {
+        return Optional.of(store.group());
+    }
+
+    @Override
+    public UserMail mail(String group, String storedAs) {
+        if (storedAs.equals(unreachable)) {
+            throw new StoreException(StoreException.Kind.NOT_OPEN, "no owner");
+        }
+        return UserMail.local(store, storedAs);
+    }
+
+    @Override
+    public String seal(String secret) {
+        return new StringBuilder(secret).reverse().toString();
+    }
+
+    @Override
+    public String open(String sealed) {
+        return seal(sealed);
+    }
+
+    @Override
+    public Map<String, String> keys() {
+        return keys;
+    }
+
+    @Override
+    public void addKeys(Map<String, String> added) {
+        keys = added;
+    }
+
+    @Override
+    public void close() {
+        store.group().close();
+        memory.close();
+    }
+}

@@ -1,0 +1,68 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A cluster whose backups are set up, in a folder.
+abstract class WithBackup {
+    static final String ANN = OneNode.ANN;
+    static final String BOB = OneNode.BOB;
+    static final long NEWEST = Long.MAX_VALUE;
+    static final BackupKey KEY = BackupKey.generate();
+    static final Request.Setup SETUP = new Request.Setup(Optional.empty(), Optional.empty(), Optional.empty(), false);
+
+    @TempDir
+    Path dir;
+
+    Path backup;
+    OneNode node;
+
+    @BeforeEach
+    void start() throws IOException {
+        backup = dir.resolve("backup");
+        node = new OneNode(dir.resolve("old"), ANN, BOB);
+        node.run(named(SETUP));
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    /// With the folder and the key given.
+    Request named(Request.Job job) throws IOException {
+        return new Request(Optional.of(Target.at(backup.toString())), KEY.secret(), job);
+    }
+
+    String backUp() throws IOException {
+        return node.run(new Request.Run()).point();
+    }
+
+    List<String> points() throws IOException {
+        return node.run(new Request.ListPoints()).points().stream()
+                .map(Result.Summary::id)
+                .toList();
+    }
+
+    Path pack(String point, String name) {
+        return backup.resolve("packs/" + point + "/" + name + ".tar.gz.age");
+    }
+
+    Result restoreFolder(String name, Request.Place place) throws IOException {
+        return node.run(new Request.RestoreFolders(NEWEST, place, ANN, "", name));
+    }
+
+    /// Text that hardly compresses.
+    static String noise(int kilobytes) {
+        byte[] bytes = new byte[kilobytes * 768];
+        new Random(kilobytes).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+}

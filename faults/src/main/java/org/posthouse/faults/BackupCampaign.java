@@ -1,0 +1,202 @@
+package org.posthouse.faults;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Processes;
+import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.Wait;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// A node dies while it writes a backup; then the whole cluster is deleted and restored.
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Backups under load, a node killed while it writes one, a drill; then"
+                + " the cluster of three is deleted, restored into a new one, and compared.")
+final class BackupCampaign extends Campaign {
+    private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
+    private static final String USER = "user1@example.org";
+    private static final String OWN_PASSWORD = "only the backup knows it";
+    private static final int LARGE_MESSAGES = 12;
+
+    @Option(
+            names = "--seconds",
+            defaultValue = "120",
+            description = "How long mail flows before. Default: ${DEFAULT-VALUE}.")
+    private int seconds;
+
+    @Option(names = "--new-nodes", defaultValue = "3", description = "Of the new cluster. Default: ${DEFAULT-VALUE}.")
+    private int newNodes;
+
+    @Mixin
+    private LoadOptions load;
+
+    /// What clients see, by user and folder.
+    private record Seen(Map<String, List<String>> lines, Map<String, Long> uidValidities) {}
+
+    @Override
+    String title() {
+        return "backup and restore";
+    }
+
+    @Override
+    Duration limit() {
+        return Duration.ofHours(1).plusSeconds(seconds);
+    }
+
+    @Override
+    void run() throws IOException {
+        Path elsewhere = Files.createTempDirectory(parent(), "posthouse-backup");
+        Path backup = elsewhere.resolve("backup");
+        String key = "--key-file=" + elsewhere.resolve("key");
+        SampleCluster old = start(new SampleCluster.Layout(3, 2, 1, 6, Map.of()));
+        awaitSafe(old);
+        command(old, "backup", "setup", "--to=" + backup, "--every=never", key);
+        command(old, "backup", "confirm-key", key);
+        try (Load running = Load.start(old, ledger(), load.pace(), seed())) {
+            letPass(Duration.ofSeconds(seconds));
+            command(old, "backup", "run");
+            furnish(old);
+            killWriter(old, backup);
+            command(old, "backup", "drill");
+            running.stop();
+        }
+        expectKept(old, ledger());
+        old.command("user", "password", USER, "--password", OWN_PASSWORD);
+        Seen before = seen(old);
+        command(old, "backup", "run");
+        old.command("down");
+        Wipe.delete(old.folder());
+        Files.createDirectory(old.folder());
+
+        SampleCluster fresh = start(new SampleCluster.Layout(newNodes, 1, 1, 1, Map.of()));
+        command(fresh, "restore", "cluster", "--from=" + backup, key);
+        fresh.await("all virtual servers are online", SAFE_LIMIT, ClusterStatus::online);
+        Seen after = seen(fresh);
+        report().expect(
+                        before.lines.equals(after.lines),
+                        "passwords, folders, UIDs, flags, dates and bytes are the same in %d lists; different: %s",
+                        before.lines.size(),
+                        before.lines.keySet().stream()
+                                .filter(name -> !before.lines.get(name).equals(after.lines.get(name)))
+                                .toList());
+        report().expect(
+                        before.uidValidities.entrySet().stream()
+                                .allMatch(
+                                        each -> after.uidValidities.getOrDefault(each.getKey(), 0L) > each.getValue()),
+                        "every UIDVALIDITY is higher");
+        expectDigestsAgree(fresh);
+        command(fresh, "backup", "setup", "--to=" + backup, key, "--take-over");
+        command(fresh, "backup", "check");
+        Wipe.delete(elsewhere);
+    }
+
+    private void command(SampleCluster cluster, String... arguments) throws IOException {
+        long begun = System.nanoTime();
+        String said = cluster.command(COMMAND_LIMIT, arguments).strip();
+        report().say("%s (%.1f s)", said, (System.nanoTime() - begun) / 1e9);
+    }
+
+    /// More than deliveries make, and enough to keep a backup busy.
+    private void furnish(SampleCluster cluster) throws IOException {
+        try (ImapClient imap = ImapClient.login(cluster.imapDoor(USER), USER, SampleCluster.PASSWORD, SAFE_LIMIT)) {
+            imap.command("CREATE Work/B&APw-ro");
+            imap.command("SUBSCRIBE Work");
+            imap.command("SETACL Work user3@example.org lr");
+            imap.command("SETMETADATA Work (/private/comment \"mine\")");
+            byte[] attachment = new byte[3 << 20];
+            for (int i = 0; i < LARGE_MESSAGES; i++) {
+                random().nextBytes(attachment);
+                imap.append(
+                        "Work",
+                        "",
+                        ("Subject: large\r\n\r\n" + Base64.getMimeEncoder().encodeToString(attachment) + "\r\n")
+                                .getBytes(UTF_8));
+            }
+            imap.select("Work");
+            imap.command("STORE 3:5 +FLAGS (\\Flagged $Label1)");
+            imap.command("MOVE 2:3 Work/B&APw-ro");
+        }
+    }
+
+    private void killWriter(SampleCluster cluster, Path backup) throws IOException {
+        ClusterStatus.Node victim = cluster.status().nodes().get(random().nextInt(3));
+        String points = cluster.command("backup", "list");
+        FutureTask<String> writing =
+                new FutureTask<>(() -> cluster.command(COMMAND_LIMIT, "backup", "run", "--node", victim.name()));
+        Thread.startVirtualThread(writing);
+        Wait.until(
+                "the second run stores a pack",
+                () -> backup.resolve("packs").toFile().list().length > 1);
+        Processes.kill(victim.pid());
+        Wait.until("the command ends", writing::isDone);
+        cluster.await(
+                victim.name() + " is down",
+                SAFE_LIMIT,
+                now -> now.online() && !now.node(victim.name()).up());
+        report().expect(
+                        writing.state() == Future.State.FAILED
+                                && cluster.command("backup", "list").equals(points),
+                        "%s was killed while writing: the command fails, and there is no new restore point",
+                        victim.name());
+        command(cluster, "backup", "run");
+        cluster.startNode(victim.name());
+        awaitSafe(cluster);
+    }
+
+    private static Seen seen(SampleCluster cluster) throws IOException {
+        Seen seen = new Seen(new TreeMap<>(), new TreeMap<>());
+        for (String user : cluster.users().keySet()) {
+            try (ImapClient imap = ImapClient.login(
+                    cluster.imapDoor(user),
+                    user,
+                    user.equals(USER) ? OWN_PASSWORD : SampleCluster.PASSWORD,
+                    SAFE_LIMIT)) {
+                List<String> listed = lines(imap, "LIST \"\" * RETURN (SUBSCRIBED SPECIAL-USE)", "LIST");
+                seen.lines.put(user, listed);
+                for (String line : listed.stream()
+                        .filter(each -> !each.matches("(?i).*\\\\(Noselect|NonExistent).*"))
+                        .toList()) {
+                    String folder = line.substring(line.indexOf("\"/\" ") + 4);
+                    ImapClient.Selected selected = imap.select(folder);
+                    List<String> lines =
+                            new ArrayList<>(lines(imap, "GETMETADATA " + folder + " /private/comment", "METADATA"));
+                    lines.add("UIDNEXT " + selected.uidNext());
+                    imap.fetch(
+                            true,
+                            "1:*",
+                            "(FLAGS INTERNALDATE SAVEDATE BODY.PEEK[])",
+                            message -> lines.add(message.text().replaceAll(" ?\\\\Recent", "")
+                                    + UUID.nameUUIDFromBytes(message.literals().getFirst())));
+                    seen.lines.put(user + " " + folder, lines);
+                    seen.uidValidities.put(user + " " + folder, selected.uidValidity());
+                }
+            }
+        }
+        return seen;
+    }
+
+    private static List<String> lines(ImapClient imap, String command, String name) throws IOException {
+        return imap.command(command).stream()
+                .filter(response -> response.name().equals(name))
+                .map(ImapClient.Response::text)
+                .toList();
+    }
+}
