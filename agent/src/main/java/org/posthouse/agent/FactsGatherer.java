@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
@@ -97,18 +98,40 @@ public final class FactsGatherer {
             if (told.values().stream().noneMatch(made -> made.containsKey(test))) {
                 String why = "no node has made the test '" + test.text() + "'";
                 Stream.of(MailCheck.Topic.values())
-                        .filter(topic -> testOf(topic) == test)
+                        .filter(topic -> testOf(topic).equals(Optional.of(test)))
                         .forEach(topic -> found.add(new MailCheck(topic, "cluster", Rule.Outcome.UNKNOWN, why)));
             }
         }
+        found.addAll(backups(BackupStatus.of(image)));
         return Optional.of(found.stream().distinct().toList());
     }
 
-    private static NodeTest testOf(MailCheck.Topic topic) {
+    private static List<MailCheck> backups(BackupStatus backups) {
+        if (backups.target().isEmpty()) {
+            return List.of(new MailCheck(MailCheck.Topic.BACKUP, "cluster", Rule.Outcome.BROKEN, "it has no backup"));
+        }
+        List<String> wrong = new ArrayList<>();
+        backups.problems(System.currentTimeMillis()).forEach(problem -> wrong.add(problem.what()));
+        if (backups.lastDrill() == 0) {
+            wrong.add("No drill has restored it yet");
+        }
+        return List.of(
+                new MailCheck(MailCheck.Topic.BACKUP, "cluster", Rule.Outcome.KEPT, ""),
+                new MailCheck(
+                        MailCheck.Topic.BACKUP_TRIED,
+                        backups.target(),
+                        wrong.isEmpty() ? Rule.Outcome.KEPT : Rule.Outcome.BROKEN,
+                        String.join(". ", wrong)));
+    }
+
+    /// Empty for what the image tells.
+    private static Optional<NodeTest> testOf(MailCheck.Topic topic) {
         return switch (topic) {
-            case RELAY, WAY_OUT, HELO, REVERSE_DNS, SPF, CLOCK -> NodeTest.MAIL;
-            case CERTIFICATE -> NodeTest.CERTIFICATES;
-            case SCAN_ENGINE, SCAN_SIGNATURES, SCAN_LIMITS, SCAN_FAIL_OPEN, SCAN_COVERAGE -> NodeTest.SCANNING;
+            case RELAY, WAY_OUT, HELO, REVERSE_DNS, SPF, CLOCK -> Optional.of(NodeTest.MAIL);
+            case CERTIFICATE -> Optional.of(NodeTest.CERTIFICATES);
+            case SCAN_ENGINE, SCAN_SIGNATURES, SCAN_LIMITS, SCAN_FAIL_OPEN, SCAN_COVERAGE ->
+                Optional.of(NodeTest.SCANNING);
+            case BACKUP, BACKUP_TRIED -> Optional.empty();
         };
     }
 

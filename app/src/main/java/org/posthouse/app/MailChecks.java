@@ -72,6 +72,7 @@ record MailChecks(
             case CLOCK -> List.of(clock());
             // Tests of their own: earlier releases cannot read these.
             case CERTIFICATE, SCAN_ENGINE, SCAN_SIGNATURES, SCAN_LIMITS, SCAN_FAIL_OPEN, SCAN_COVERAGE -> List.of();
+            case BACKUP, BACKUP_TRIED -> List.of();
         };
     }
 

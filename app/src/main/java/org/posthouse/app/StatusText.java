@@ -10,7 +10,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.SharedStorage;
+import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Trouble;
 
 /// The status for people, 80 columns wide: what is wrong, then tables.
@@ -47,6 +49,7 @@ final class StatusText {
         if (!certificates.ports().isEmpty()) {
             text.append('\n').append(certificates.table());
         }
+        text.append(backup(Activity.in(status).backup()));
         return text.append(validation(cluster.path("validation"))).toString();
     }
 
@@ -218,6 +221,20 @@ final class StatusText {
             }
         }
         return table.within(COLUMNS);
+    }
+
+    private static String backup(BackupStatus backup) {
+        return backup.target().isEmpty()
+                ? ""
+                : "\n"
+                        + wrapped(
+                                "",
+                                "",
+                                "Last backup to " + backup.target() + ": "
+                                        + (backup.lastBackup() == 0 ? "never" : Reports.shown(backup.lastBackup()))
+                                        + ". Last successful drill: "
+                                        + (backup.lastDrill() == 0 ? "never" : Reports.shown(backup.lastDrill()))
+                                        + ".");
     }
 
     /// What the newest validation on schedule has found; `""` if none was made.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage;
@@ -14,6 +15,9 @@ import org.posthouse.mailstore.StoreSnapshot;
 
 /// `restore cluster` and `restore server`.
 final class ClusterRestore {
+    /// Tables that are restored last, since they start jobs that rely on the mail.
+    private static final Predicate<String> IMPORT_JOBS = table -> table.startsWith("import-");
+
     private final Restoring job;
     private final BackupHost host;
     private final Point point;
@@ -57,11 +61,12 @@ final class ClusterRestore {
         for (String group : point.servers().keySet()) {
             configuration.server(group);
         }
+        configuration.registry(IMPORT_JOBS.negate()); // first, so that no user is without their second factor
         configuration.directory(saved.image().directory(), occupied);
         for (String group : point.servers().keySet()) {
             mail(group, "", resumed);
         }
-        configuration.registry(); // last, since it starts jobs that rely on the mail
+        configuration.registry(IMPORT_JOBS);
         host.require(UpdateRegistry.of("", Field.RESTORING_CLUSTER.set("")));
         List<String> others = host.image().directory().users().keySet().stream()
                 .filter(address -> !saved.image().directory().has(address))

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
@@ -28,6 +30,9 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, Report report) 
     private static final int STEP_BYTES = 128 << 10;
 
     private static final Duration ONLINE_WITHIN = Duration.ofMinutes(2);
+
+    /// A cluster restored for a test must not write to the original's backup, and ended sessions stay ended.
+    private static final Set<String> LEFT_OUT = Set.of(BackupStatus.TABLE, "user.sessions", "user.unconfirmed");
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(
@@ -107,15 +112,13 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, Report report) 
         }
     }
 
-    /// Without the backup's own table: a cluster that is restored for a test must not write to the original's
-    /// backup.
-    void registry() throws IOException {
+    void registry(Predicate<String> tables) throws IOException {
         List<UpdateRegistry.Write> writes = new ArrayList<>();
         saved.registry()
                 .tables()
                 .forEach((table, entries) -> entries.forEach((key, entry) -> writes.add(
                         UpdateRegistry.Write.put(table, key, entry.value()).withSecret(entry.secret()))));
-        writes.removeIf(write -> write.table().equals(BackupStatus.TABLE));
+        writes.removeIf(write -> LEFT_OUT.contains(write.table()) || !tables.test(write.table()));
         for (List<UpdateRegistry.Write> some : steps(writes, STEP_BYTES)) {
             host.require(new UpdateRegistry(some, ""));
         }

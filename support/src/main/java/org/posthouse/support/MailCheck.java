@@ -18,6 +18,8 @@ public record MailCheck(Topic topic, String subject, Rule.Outcome outcome, Strin
         SCAN_SIGNATURES,
         SCAN_LIMITS,
         SCAN_FAIL_OPEN,
-        SCAN_COVERAGE
+        SCAN_COVERAGE,
+        BACKUP,
+        BACKUP_TRIED
     }
 }

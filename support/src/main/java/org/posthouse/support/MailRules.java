@@ -98,7 +98,21 @@ final class MailRules {
                     "If one virtual server has a virus, spam or filter engine, all have",
                     Severity.WARNING,
                     "A virtual server without an engine accepts, forwards and sends mail unscanned.",
-                    "Give it the same engines with 'posthouse resource create'."));
+                    "Give it the same engines with 'posthouse resource create'."),
+            rule(
+                    Topic.BACKUP,
+                    "backup",
+                    "Backups are set up",
+                    Severity.NOTE,
+                    "Replicas are no backup: a deletion reaches all of them.",
+                    "Run 'posthouse backup setup --to DIR'."),
+            rule(
+                    Topic.BACKUP_TRIED,
+                    "backup-tried",
+                    "Backups succeed, a drill has restored one, and the key is kept elsewhere",
+                    Severity.WARNING,
+                    "A backup that was never tried is no backup.",
+                    "Run 'posthouse backup confirm-key', 'backup run' and 'backup drill'."));
 
     private MailRules() {}
 
@@ -112,6 +126,7 @@ final class MailRules {
                 remedy,
                 switch (topic) {
                     case RELAY, WAY_OUT, HELO, REVERSE_DNS, SPF, CLOCK -> "docs/dns.md";
+                    case BACKUP, BACKUP_TRIED -> "docs/backup.md";
                     case CERTIFICATE -> "docs/certificates.md";
                     case SCAN_ENGINE, SCAN_SIGNATURES, SCAN_LIMITS, SCAN_FAIL_OPEN, SCAN_COVERAGE -> "docs/scanning.md";
                 },

@@ -65,6 +65,8 @@ class RulesTest {
         mail("scan-limits", MailCheck.Topic.SCAN_LIMITS);
         mail("scan-fail-closed", MailCheck.Topic.SCAN_FAIL_OPEN);
         mail("scan-coverage", MailCheck.Topic.SCAN_COVERAGE);
+        mail("backup", MailCheck.Topic.BACKUP);
+        mail("backup-tried", MailCheck.Topic.BACKUP_TRIED);
     }
 
     private static void mail(String rule, MailCheck.Topic topic) {
