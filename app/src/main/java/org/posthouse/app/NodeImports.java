@@ -29,10 +29,13 @@ import org.posthouse.wire.Link;
 import org.posthouse.wire.LinkService;
 import org.posthouse.wire.LinkServices;
 import org.posthouse.wire.Opening;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A node's imports from old servers. The call `imports` takes users by their names in the store, and gives their
 /// [ImportReport]s in that order, null for one that is not known.
 final class NodeImports implements ImportNode, LinkService {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeImports.class);
     private static final String KIND = "imports";
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final Duration TICK = Duration.ofMillis(200);
@@ -65,7 +68,12 @@ final class NodeImports implements ImportNode, LinkService {
         services.register(TransferService.KIND, LinkServices::nodesAndFullOperators, new TransferService(agent.join()));
         Thread.ofPlatform().daemon().name("imports").start(() -> {
             while (!agent.join().closed()) {
-                jobs.tick();
+                try {
+                    jobs.tick();
+                } catch (RuntimeException e) {
+                    LOG.error("Imports failed for a reason of our own; they are tried again.", e);
+                    LockSupport.parkNanos(Duration.ofMinutes(1).toNanos());
+                }
                 LockSupport.parkNanos(TICK.toNanos());
             }
         });

@@ -97,6 +97,7 @@ final class MoveIn extends Campaign {
             var _ = relay.scheduleWithFixedDelay(() -> relay(mta, old), 0, 50, TimeUnit.MILLISECONDS);
             cluster.command(
                     "connector", "add", "old", "--migration", "--domain=example.org", "--host=127.0.0.1:" + mta.port());
+            Files.writeString(cluster.folder().resolve("outgoing"), "127.0.0.1:" + mta.port()); // as `up --relay`
             addUsers(old, files);
             whileUsersWork("the copy", this::copyAndKill);
             Set<String> excused = Set.copyOf(relayedTwice);
@@ -110,8 +111,6 @@ final class MoveIn extends Campaign {
             compare("here", cluster.imap(1), excused);
             whileUsersWork("moving back", () -> cluster.command(LIMIT, "user", "move-back", "--all"));
             compare("back at Dovecot", old.imap(), excused);
-            cluster.command("import", "forget", "--all", "--force");
-            cluster.command("connector", "remove", "old");
         }
         ClusterStatus settled = cluster.await(
                 "the replicas stand at the same index",
@@ -119,9 +118,6 @@ final class MoveIn extends Campaign {
                 now -> now.safe()
                         && now.virtualServer("vs1").filter(Digests::comparable).isPresent());
         report().expect(Digests.agree(settled.virtualServer("vs1").orElseThrow()), "the replicas agree");
-        for (MovingUser user : users) {
-            cluster.command("user", "remove", user.address(), "--delete-now");
-        }
     }
 
     private void addUsers(Dovecot old, Path files) throws IOException {

@@ -16,6 +16,7 @@ final class AccountPush {
     private final RemoteImap imap;
     private final RemoteFolders remote;
     private final boolean returning;
+    private final Set<String> freed = new HashSet<>(); // names there, by RENAME
 
     AccountPush(SyncPass pass, RemoteFolders remote) {
         this.pass = pass;
@@ -53,6 +54,12 @@ final class AccountPush {
                 .filter(link -> returning && !alive.contains(link) && pulled.contains(link.remoteName()))
                 .sorted(Comparator.comparing(FolderLink::remoteName).reversed())
                 .toList();
+        for (UserMail.Folder folder : folders) { // First: a new folder may have a name that this frees.
+            FolderLink link = links.get(folder.id());
+            if (returning && link != null && !folder.name().equals(link.localName())) {
+                rename(state.current(link), folder.name());
+            }
+        }
         for (UserMail.Folder folder : folders) {
             FolderLink link = links.containsKey(folder.id()) ? state.current(links.get(folder.id())) : null;
             boolean unused = link == null
@@ -75,9 +82,7 @@ final class AccountPush {
     }
 
     private void push(UserMail.Folder folder, FolderLink link) throws IOException {
-        if (returning && !folder.name().equals(link.localName())) {
-            rename(link, folder.name());
-        }
+
         if (returning) {
             subscribe(state.current(link), folder.subscribed());
         }
@@ -89,7 +94,7 @@ final class AccountPush {
         if (state.link(name).isPresent()) {
             throw new RemoteRefusal("another folder has its name there; rename it");
         }
-        if (!remote.has(name)) {
+        if (!remote.has(name) || freed.contains(name)) {
             imap.run("CREATE " + RemoteImap.quote(name));
         }
         RemoteImap.Status made = imap.select(name, false);
@@ -117,6 +122,7 @@ final class AccountPush {
             for (FolderLink each : state.links()) {
                 if (remote.movesWith(each.remoteName(), from)) {
                     subscribe(each, false);
+                    freed.add(each.remoteName());
                     state.put(state.current(each)
                             .named(to + each.remoteName().substring(from.length()), each.localName()));
                 }

@@ -247,14 +247,15 @@ class AccountSyncTest {
         here.add("INBOX", "came and went");
         here.remove("INBOX", 3);
         here.add("INBOX", "new");
-        here.add("Made", "made");
+
         here.mail().execute(new Action.Rename(here.mail().user(), "A", "C"));
+        here.add("A", "made");
         here.mail().execute(new Action.Delete(here.mail().user(), "B"));
         sync(SyncMode.FOLLOW_UP);
         old.once("{3}", _ -> FakeImap.HANG_UP);
         sync(SyncMode.RETURN);
         assertThat(pauses).hasSize(1);
-        assertThat(old.all()).containsExactly("C 1 renamed", "INBOX 1 a \\Seen $Work", "INBOX 4 new", "Made 1 made");
+        assertThat(old.all()).containsExactly("A 1 made", "C 1 renamed", "INBOX 1 a \\Seen $Work", "INBOX 4 new");
         assertThat(sync(SyncMode.REMOTE))
                 .extracting("copied", "sent", "removed")
                 .containsOnly(0L);
