@@ -58,6 +58,8 @@ final class FakeNode implements AutoCloseable {
     volatile Mood mood = Mood.SERVING;
     volatile CompletableFuture<Void> passwordChecked = CompletableFuture.completedFuture(null);
     volatile boolean directoryKnows = true;
+    volatile LinkService sessions; // in place of the fake ones
+
     private final List<LinkStream> listeningForRoutes = new CopyOnWriteArrayList<>();
     private final PeerIdentity identity;
     private final LinkServices services = new LinkServices();
@@ -143,7 +145,11 @@ final class FakeNode implements AutoCloseable {
                 }
                 case "imap" -> {
                     try {
-                        imap(stream);
+                        if (sessions == null) {
+                            imap(stream);
+                        } else {
+                            sessions.stream(from, stream);
+                        }
                     } finally {
                         ended.add(stream.opening());
                     }

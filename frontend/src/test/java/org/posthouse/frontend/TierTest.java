@@ -13,13 +13,21 @@ import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.frontend.FrontEndSettings.Port;
+import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSettings;
+import org.posthouse.session.Login;
+import org.posthouse.session.SessionService;
+import org.posthouse.session.Upstream;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Authority;
@@ -102,6 +110,53 @@ class TierTest {
     private static void assertServedBy(TestClient client, String node) throws IOException {
         client.send("x NOOP");
         client.expect("x OK from " + node);
+    }
+
+    @Test
+    void aSessionAtAnOldServerIsPassedOnUntilTheMailboxMoves() throws Exception {
+        AtomicBoolean there = new AtomicBoolean(true);
+        ImapServer owner = new ImapServer(ImapSettings.of("n1", true));
+        Login login = attempt -> new Login.Proxy(
+                attempt.user(),
+                "",
+                _ -> new Echo(attempt.tag() + " OK there", new LinkedBlockingQueue<>()),
+                there::get);
+        n1.sessions = new SessionService(owner, _ -> Optional.of(new SessionService.Served(owner, login)));
+        n1.tell("vs1 1-10 n1");
+        startFrontEnd();
+        TestClient client = loggedIn();
+        for (int i = 0; i < 20; i++) {
+            String line = i + "x".repeat(5_000);
+            client.send(line);
+            client.expect(line);
+        }
+        assertThat(owner.loggedIn()).hasSize(1);
+        there.set(false);
+        owner.review();
+        client.expectEnd();
+    }
+
+    private record Echo(String answer, BlockingQueue<byte[]> said) implements Upstream {
+        @Override
+        public int read(byte[] into) throws IOException {
+            try {
+                byte[] bytes = said.take();
+                System.arraycopy(bytes, 0, into, 0, bytes.length);
+                return bytes.length == 0 ? -1 : bytes.length;
+            } catch (InterruptedException e) {
+                throw new IOException(e);
+            }
+        }
+
+        @Override
+        public void write(byte[] bytes) {
+            said.add(bytes);
+        }
+
+        @Override
+        public void close() {
+            said.add(new byte[0]);
+        }
     }
 
     @Test

@@ -105,7 +105,7 @@ final class ImportProgress {
         return new ImportReport(
                 request,
                 state,
-                Math.max(total, done),
+                state == ImportReport.State.DONE ? done : Math.max(total, done),
                 Math.max(0, done),
                 copied,
                 bytes,

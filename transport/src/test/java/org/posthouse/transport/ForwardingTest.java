@@ -26,6 +26,8 @@ import org.posthouse.cluster.Forward;
 import org.posthouse.cluster.MailFlowCommand;
 import org.posthouse.cluster.MailingList;
 import org.posthouse.cluster.MailingList.Posting;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.ExternalPasswords;
 import org.posthouse.directory.Redirects;
@@ -275,8 +277,7 @@ class ForwardingTest extends TransportFixture {
         assertThat(redirects.mayPost(ALL, EVE, "")).isTrue();
     }
 
-    @Test
-    void unknownAddressesGoToTheOldServerAsTheyCameAndOnce() throws IOException {
+    private void migrate() throws IOException {
         run(new MailFlowCommand.AddConnector(
                 new Connector(
                         "old",
@@ -289,6 +290,11 @@ class ForwardingTest extends TransportFixture {
                         List.of(),
                         List.of()),
                 false));
+    }
+
+    @Test
+    void unknownAddressesGoToTheOldServerAsTheyCameAndOnce() throws IOException {
+        migrate();
         assertThat(leadsTo("eve%far.example@example.org")).isEmpty();
         ScriptedServer.Mail sent = take(EVE, "old@example.org", TEXT, REJECT).getFirst();
         assertThat(sent.sender()).isEqualTo(EVE);
@@ -296,6 +302,22 @@ class ForwardingTest extends TransportFixture {
         assertThat(sent.text()).endsWith(TEXT);
         assertThat(take(ANN, "old@example.org", sent.text(), Attributes.NONE)).isEmpty();
         assertThat(inbox(vs1, ANN)).singleElement().asString().contains("5.4.6");
+    }
+
+    @Test
+    void mailFollowsAUserWhoMovesIn() throws IOException {
+        migrate();
+        list(Posting.ANYONE, CID);
+        String stored = image.directory().users().get(CID).storedAs();
+        run(UpdateRegistry.of("", UpdateRegistry.Write.put(MovingUsers.TABLE, stored, MovingUsers.THERE)));
+        for (String to : List.of(CID, ALL)) {
+            assertThat(take(EVE, to, TEXT, Attributes.NONE))
+                    .flatExtracting(ScriptedServer.Mail::recipients)
+                    .containsExactly(CID);
+        }
+        run(UpdateRegistry.of("", UpdateRegistry.Write.put(MovingUsers.TABLE, stored, MovingUsers.HERE)));
+        assertThat(take(EVE, CID, TEXT, Attributes.NONE)).isEmpty();
+        assertThat(inbox(vs2, CID)).hasSize(1);
     }
 
     @Test
