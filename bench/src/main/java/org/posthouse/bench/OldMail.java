@@ -66,7 +66,7 @@ public final class OldMail {
     /// @param mark the id of an intact [MarkedMessage], else `""`
     public record Message(Set<String> flags, long seconds, UUID content, String mark) {}
 
-    /// With the test mails of Python's `email` package, if they are installed (Debian: libpython3-testsuite).
+    /// With the test mails of Python's `email` package, if they are installed (Debian: libpython3.11-testsuite).
     public OldMail() throws IOException {
         try (DirectoryStream<Path> versions = Files.newDirectoryStream(Path.of("/usr/lib"), "python3.*")) {
             for (Path version : versions) {
