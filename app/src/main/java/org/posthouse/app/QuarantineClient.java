@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.admin.Caller;
 import org.posthouse.admin.DeniedException;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
@@ -119,10 +120,11 @@ final class QuarantineClient implements AutoCloseable {
     }
 
     private <R> R askOwner(String server, QuarantineRequest<R> request, Class<R> type) throws IOException {
+        String by = control.caller().map(Caller::name).orElseGet(control::operator);
         long endNanos = 0;
         for (boolean first = true; true; first = false) {
             try {
-                return QuarantineService.ask(owner(server, !first), server, request, type, ANSWER_WITHIN);
+                return QuarantineService.ask(owner(server, !first), by, server, request, type, ANSWER_WITHIN);
             } catch (IOException e) {
                 if (first) {
                     endNanos = System.nanoTime() + OWNER_WITHIN.toNanos();

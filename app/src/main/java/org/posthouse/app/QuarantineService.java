@@ -22,16 +22,19 @@ record QuarantineService(Quarantines quarantines) implements LinkService {
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private static final String SERVER = "server";
+    private static final String BY = "by";
     private static final String REQUEST = "request";
     private static final int REQUEST_BYTES_MAX = 64 << 10;
     private static final Duration REQUEST_WITHIN = Duration.ofSeconds(30);
 
+    /// @param by for whom a node asks; of other peers their own name is recorded
     /// @throws IllegalArgumentException if it is refused
     /// @throws IOException if it may be tried again, perhaps at another owner
-    static <R> R ask(Link owner, String virtualServer, QuarantineRequest<R> request, Class<R> type, Duration within)
+    static <R> R ask(
+            Link owner, String by, String virtualServer, QuarantineRequest<R> request, Class<R> type, Duration within)
             throws IOException {
-        Map<String, String> fields =
-                Map.of(SERVER, virtualServer, REQUEST, request.getClass().getSimpleName());
+        Map<String, String> fields = Map.of(
+                BY, by, SERVER, virtualServer, REQUEST, request.getClass().getSimpleName());
         try (LinkStream stream = owner.open(new Opening(KIND, new TreeMap<>(fields)))) {
             stream.readTimeout(within);
             stream.output().write(JSON.writeValueAsBytes(request));
@@ -68,7 +71,8 @@ record QuarantineService(Quarantines quarantines) implements LinkService {
             if (request.privileged() && !LinkServices.nodesAndFullOperators(peer)) {
                 throw new IllegalArgumentException("a restricted operator may not do that");
             }
-            return Map.of("answer", quarantines.carryOut(head.field(SERVER), request, peer.replace(':', ' ')));
+            String by = LinkServices.nodes(peer) ? head.fields().getOrDefault(BY, peer) : peer;
+            return Map.of("answer", quarantines.carryOut(head.field(SERVER), request, by.replace(':', ' ')));
         } catch (IllegalArgumentException e) {
             return Map.of("refused", e.getMessage());
         } catch (StoreException | UncheckedIOException e) {

@@ -149,7 +149,7 @@ final class Quarantines implements DigestReplies {
         try {
             int released = owned(name).isPresent()
                     ? carryOut(name, request, user.get())
-                    : QuarantineService.ask(owner(server), name, request, Integer.class, REPLY_WITHIN);
+                    : QuarantineService.ask(owner(server), user.get(), name, request, Integer.class, REPLY_WITHIN);
             Trace.note(reply, Trace.Event.DELIVERED, List.of(address), QuarantineText.messages(released) + " released");
         } catch (StoreException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);

@@ -40,7 +40,7 @@ final class RemoteOutput {
         String notes = plain(err.text());
         if (exitStatus != 0 && (!report || printed.isMissingNode())) {
             String detail = (notes + "\n" + text).strip();
-            throw problem(409, detail.isEmpty() ? "the command has not succeeded: see 'result'" : detail);
+            throw problem(409, detail.isEmpty() ? "the command has reported errors" : detail);
         }
         JsonNode result =
                 printed.isMissingNode() ? Reports.JSON.valueToTree(new OperatorCommand.Done(true, text)) : printed;
