@@ -47,7 +47,7 @@ public final class Access {
         memory = new SignInMemory(cluster, limits, clock, nanos);
         sessions = new WebSessions(cluster, memory, clock);
         factors = new SecondFactors(sealing);
-        signIn = new SignIn(this, new LoginGuard(directory, limits, nanos, _ -> {}));
+        signIn = new SignIn(this, new LoginGuard(directory, limits, nanos, _ -> {}), nanos);
     }
 
     /// Offers what other nodes need.

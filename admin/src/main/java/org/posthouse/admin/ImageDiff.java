@@ -24,7 +24,7 @@ import org.posthouse.support.Redaction;
 /// What differs between two images, without secrets. It walks records and maps, so a new field needs nothing here.
 final class ImageDiff {
     private static final int CHARS_MAX = 200_000;
-    private static final Set<String> BOOKKEEPING = Set.of("version", "history", "answers", "storeName");
+    private static final Set<String> BOOKKEEPING = Set.of("version", "history", "answers", "storeName", "lastStep");
     private static final Pattern SECRET_NAME = Pattern.compile(
             "(?i)[\\w-]*(password|secrets?|hash|credential|token|accountKey|privateKey|sealed|command)");
     private static final Pattern SEALED = Pattern.compile("[0-9a-f]{16}:[A-Za-z0-9+/=]{30,}");
@@ -69,7 +69,8 @@ final class ImageDiff {
                 is = only(now, old);
             }
             var difference = new Difference(
-                    path.replaceFirst("^/(directory/|registry/tables/(user\\.)?)?", ""),
+                    path.replaceFirst("^/(directory/|registry/tables/(user\\.)?)?", "")
+                            .replaceFirst("#\\d+|(?<=/)- ", ""),
                     text(name, was),
                     text(name, is));
             found.add(difference);

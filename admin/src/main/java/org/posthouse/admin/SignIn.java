@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import org.posthouse.admin.QuorumReader.Read;
 import org.posthouse.admin.WebSession.Stage;
 import org.posthouse.admin.WebSessions.Person;
@@ -27,14 +28,20 @@ public final class SignIn {
     static final int TYPED_CHARS_MAX = 1024;
     private static final Duration CODE_REMEMBERED = Duration.ofMinutes(2);
 
+    /// Each right password leads to a write in the cluster's log: 60 for a user, then one in five seconds.
+    private static final LoginThrottle.Limits PACE = new LoginThrottle.Limits(
+            60, Integer.MAX_VALUE, 60, Duration.ofSeconds(5), Duration.ZERO, Duration.ZERO, 10_000);
+
     private final Access access;
+    private final LoginThrottle pace;
 
     private final LoginGuard guard;
 
     /// @param secret for the cookie
     public record Begun(String secret, boolean needsCode) {}
 
-    SignIn(Access access, LoginGuard guard) {
+    SignIn(Access access, LoginGuard guard, LongSupplier nanos) {
+        this.pace = new LoginThrottle(PACE, nanos);
         this.access = access;
 
         this.guard = guard;
@@ -128,6 +135,8 @@ public final class SignIn {
         try {
             var credentials = new Credentials(name, new Secret.Password(password), Optional.of(client));
             if (guard.logIn(credentials) instanceof Directory.LogIn.Accepted accepted) {
+                admit(pace, accepted.user().address(), client, "password");
+                Duration _ = pace.failed(client, accepted.user().address());
                 if (throttle.succeeded(client, name)) {
                     access.memory.tell(SignInMemory.News.RIGHT_PASSWORD, client, name);
                 }
@@ -165,7 +174,7 @@ public final class SignIn {
     private static void admit(LoginThrottle throttle, String name, InetAddress client, String mechanism) {
         if (!throttle.admits(client, name)) {
             AccessLog.webLogin(Result.THROTTLED, client, mechanism, name);
-            throw new Problem(429, "too many failed attempts; try again in a few minutes");
+            throw new Problem(429, "too many attempts; try again in a few minutes");
         }
     }
 

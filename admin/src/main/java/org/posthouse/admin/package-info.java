@@ -2,5 +2,5 @@
 ///
 /// A request passes [HttpServer], [Api] and [GuardedOperations], which checks it and runs a command of the command
 /// line inside the [Guard]. [Access] says who the caller is, and [Audit] records what they change. [Tasks] are kept in
-/// memory only.
+/// memory only; roles, tokens and sessions in the registry; the audit log in `audit/` of each node.
 package org.posthouse.admin;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.admin.AccessCluster.ANN;
 import static org.posthouse.admin.AccessCluster.BOB;
+import static org.posthouse.admin.AccessCluster.EVA;
 import static org.posthouse.admin.AccessCluster.HERE;
 import static org.posthouse.admin.AccessCluster.PASSWORD;
 import static org.posthouse.admin.AccessCluster.THERE;
@@ -106,7 +107,12 @@ class AccessTest {
     }
 
     @Test
-    void aUserHasTenSessionsAndEndsNobodyElses() throws IOException {
+    void signInsAndSessionsAreBoundedAndNobodyEndsAnothers() throws IOException {
+        for (int i = 0; i < 60; i++) {
+            assertThat(cluster.n1.signIn().checkPassword(EVA, PASSWORD, HERE).address())
+                    .isEqualTo(EVA);
+        }
+        assertThatThrownBy(() -> signIn(EVA)).hasMessageContaining("too many");
         for (int i = 0; i < 12; i++) {
             signIn(BOB);
         }

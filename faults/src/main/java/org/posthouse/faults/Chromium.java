@@ -170,6 +170,10 @@ final class Chromium implements AutoCloseable {
         }
     }
 
+    String read(String selector) {
+        return page.locator(selector).first().innerText();
+    }
+
     boolean has(String selector) {
         return page.locator(selector).count() > 0;
     }

@@ -156,6 +156,9 @@ final class ConsoleCampaign extends Campaign {
         tab.submit("Sign out");
         tab.open("/people");
         tab.sees("Sign in");
+        if (!quick) {
+            new ConsoleAccess(cluster, tab, tour).run();
+        }
         report().expect(
                         tab.complaints().isEmpty(),
                         "no script fails or breaks the content policy: %s",
