@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.posthouse.wire.LogText;
 
 /// Checks arguments and permissions, and runs each operation inside the [Guard], on a platform thread: one that
 /// computes for long takes no carrier from mail sessions.
@@ -35,6 +36,13 @@ public final class GuardedOperations implements Operations {
     @Override
     public List<Operation> all() {
         return commands.operations();
+    }
+
+    @Override
+    public Operation named(String name) {
+        return commands.operation(name)
+                .orElseThrow(() -> new Problem(
+                        404, "there is no operation " + LogText.quoted(name) + "; /api/openapi.json lists them"));
     }
 
     @Override

@@ -2,6 +2,8 @@ package org.posthouse.admin;
 
 import io.helidon.common.concurrency.limits.FixedLimit;
 import io.helidon.common.context.Context;
+import io.helidon.http.DirectHandler;
+import io.helidon.http.HeaderNames;
 import io.helidon.http.encoding.ContentEncodingContext;
 import io.helidon.http.media.MediaContext;
 import io.helidon.webserver.CloseConnectionException;
@@ -61,7 +63,7 @@ public final class HttpServer {
             Context.create(),
             MediaContext.create(),
             ContentEncodingContext.create(),
-            DirectHandlers.create(),
+            refusals(),
             ListenerConfig.builder().maxPayloadSize(BODY_BYTES_MAX).buildPrototype(),
             Executors.newVirtualThreadPerTaskExecutor());
 
@@ -113,6 +115,21 @@ public final class HttpServer {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /// For requests that Helidon refuses before any route sees them.
+    private static DirectHandlers refusals() {
+        DirectHandler handler = (_, _, status, _, _) -> DirectHandler.TransportResponse.builder()
+                .status(status)
+                .header(HeaderNames.CONTENT_TYPE, Problem.MEDIA_TYPE)
+                .entity(new Problem(status.code(), "the request is malformed or too large; is its URL percent-encoded?")
+                        .json()
+                        .toString()
+                        .getBytes(StandardCharsets.UTF_8))
+                .build();
+        return DirectHandlers.builder()
+                .addHandler(DirectHandler.EventType.BAD_REQUEST, handler)
+                .build();
     }
 
     private static void addHeaders(FilterChain chain, RoutingRequest request, RoutingResponse response) {

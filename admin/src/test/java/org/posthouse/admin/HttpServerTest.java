@@ -46,6 +46,7 @@ class HttpServerTest {
     @Test
     void failuresAreProblemDetailsWithoutInternals() throws IOException {
         assertThat(send("GET /nothing", "\r\n")).startsWith("HTTP/1.1 404").contains(Problem.MEDIA_TYPE);
+        assertThat(send("GET /me?a=%zz", "\r\n")).startsWith("HTTP/1.1 400").contains("\"status\":400");
         assertThat(send("GET /denied", "\r\n")).startsWith("HTTP/1.1 403").contains("\"detail\":\"not for you\"");
         assertThat(send("GET /broken", "\r\n")).startsWith("HTTP/1.1 500").doesNotContain("internals");
     }

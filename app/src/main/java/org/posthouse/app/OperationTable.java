@@ -25,6 +25,11 @@ final class OperationTable {
 
     /// @param marks for a local command, the words of the reason
     record Row(String command, Mode mode, Permission permission, List<String> marks) {
+        /// The first word of the command.
+        String group() {
+            return command.split(" ")[0];
+        }
+
         boolean has(String mark) {
             return marks.contains(mark);
         }

@@ -1,6 +1,7 @@
 package org.posthouse.app;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -25,6 +26,9 @@ record RemoteCall(
         AtomicLong reported) {
     static final ScopedValue<RemoteCall> CURRENT = ScopedValue.newInstance();
 
+    /// Properties of scan engines that can hold a path.
+    private static final List<String> PATHS = List.of("address", "signature-folder");
+
     /// Empty on the command line.
     static Optional<RemoteCall> current() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
@@ -45,6 +49,11 @@ record RemoteCall(
     void require(Command command) throws IOException {
         if (!operation.changes()) {
             throw new DeniedException("'" + operation.name() + "' may not change the cluster");
+        }
+        if (command instanceof Command.SetResourceProperty set
+                && PATHS.contains(set.property())
+                && set.value().strip().startsWith("/")) {
+            throw new DeniedException("only the command line may name a socket or folder of the nodes");
         }
         Optional<String> reach = RestrictedRole.reachesMachines(command);
         if (reach.isPresent()) {

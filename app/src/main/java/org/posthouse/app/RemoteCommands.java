@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.Commands;
@@ -23,22 +26,34 @@ import picocli.CommandLine.ParameterException;
 /// Runs the command line's commands inside a node.
 final class RemoteCommands implements Commands {
     private final ServingNode node;
-    private List<Operation> operations;
+    private final Map<String, Map<String, Operation>> derived = new ConcurrentHashMap<>();
 
     RemoteCommands(ServingNode node) {
         this.node = node;
     }
 
     @Override
-    public synchronized List<Operation> operations() {
-        if (operations == null) {
-            CommandLine root = Main.commandLine();
-            operations = OperationTable.ROWS.stream()
-                    .filter(row -> row.mode() != OperationTable.Mode.LOCAL)
-                    .map(row -> CommandModel.of(row, root).operation())
-                    .toList();
-        }
-        return operations;
+    public List<Operation> operations() {
+        return OperationTable.ROWS.stream()
+                .flatMap(row -> operation(row.command()).stream())
+                .toList();
+    }
+
+    @Override
+    public Optional<Operation> operation(String name) {
+        return OperationTable.find(name)
+                .filter(row -> row.mode() != OperationTable.Mode.LOCAL)
+                .map(row -> derived.computeIfAbsent(row.group(), RemoteCommands::derive)
+                        .get(name));
+    }
+
+    /// One group at a time: reading all commands would hold up the first request for a second.
+    private static Map<String, Operation> derive(String group) {
+        CommandLine root = Main.commandLineFor(group);
+        return OperationTable.ROWS.stream()
+                .filter(row -> row.group().equals(group))
+                .collect(Collectors.toMap(OperationTable.Row::command, row -> CommandModel.of(row, root)
+                        .operation()));
     }
 
     @Override
@@ -71,16 +86,16 @@ final class RemoteCommands implements Commands {
     }
 
     private JsonNode execute(RemoteCall call, ObjectNode arguments) {
-        String name = call.operation().name();
-        CommandLine root = Main.commandLineFor(name.split(" ")[0]);
-        CommandModel model = CommandModel.of(OperationTable.find(name).orElseThrow(), root);
+        OperationTable.Row row = OperationTable.find(call.operation().name()).orElseThrow();
+        CommandLine root = Main.commandLineFor(row.group());
+        CommandModel model = CommandModel.of(row, root);
         Path folder = node.workplace().dir();
         try (RemoteArguments given = new RemoteArguments(model, arguments, folder)) {
             RemoteOutput output = new RemoteOutput(
                     root, model.spec().findOption("--json") != null, given::withoutPaths, call.progress());
             try {
                 int status = new CommandLine.RunLast().execute(given.parse(root));
-                return given.withDownloads(output.result(status, model.row().has("report")));
+                return given.withDownloads(output.result(status, row.has("report")));
             } catch (ParameterException e) {
                 throw output.problem(400, e.getMessage());
             } catch (ExecutionException e) {
