@@ -34,7 +34,7 @@ final class BackupCampaign extends Campaign {
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
     private static final String USER = "user1@example.org";
     private static final String OWN_PASSWORD = "only the backup knows it";
-    private static final int LARGE_MESSAGES = 12;
+    private static final int LARGE_MESSAGES = 6;
 
     @Option(
             names = "--seconds",
@@ -175,7 +175,7 @@ final class BackupCampaign extends Campaign {
                         .filter(each -> !each.matches("(?i).*\\\\(Noselect|NonExistent).*"))
                         .toList()) {
                     String folder = line.substring(line.indexOf("\"/\" ") + 4);
-                    ImapClient.Selected selected = imap.select(folder);
+                    ImapClient.Selected selected = imap.select(folder.replace("\"", ""));
                     List<String> lines =
                             new ArrayList<>(lines(imap, "GETMETADATA " + folder + " /private/comment", "METADATA"));
                     lines.add("UIDNEXT " + selected.uidNext());

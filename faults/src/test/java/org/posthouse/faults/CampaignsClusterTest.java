@@ -1,5 +1,7 @@
 package org.posthouse.faults;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -14,7 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.Wait;
 
 /// Campaigns in short form, on one sample cluster of real processes. Each checks what all before it have sent, too.
 @Tag("cluster")
@@ -41,6 +45,31 @@ class CampaignsClusterTest {
         EverydayCommands commands = new EverydayCommands(CAMPAIGNS.cluster());
         commands.users();
         commands.moves();
+    }
+
+    /// Over real links; `faults backup` does more.
+    @Test
+    @Order(0)
+    void aFolderComesBackFromABackup(@TempDir Path scratch) throws IOException {
+        var cluster = CAMPAIGNS.cluster();
+        String user = "user1@example.org";
+        String key = "--key-file=" + scratch.resolve("key");
+        try (ImapClient imap = ImapClient.login(cluster.imapDoor(user), user, SampleCluster.PASSWORD, Wait.PATIENCE)) {
+            imap.command("CREATE Lost");
+            imap.append("Lost", "", "Subject: lost\r\n\r\n".getBytes(UTF_8));
+            String owner = cluster.status()
+                    .virtualServer(cluster.users().get(user))
+                    .orElseThrow()
+                    .owner();
+            cluster.command(
+                    Campaign.SAFE_LIMIT, "backup", "run", "--to=" + scratch.resolve("backup"), "--node=" + owner, key);
+            cluster.command("backup", "confirm-key", key);
+            imap.command("DELETE Lost");
+            cluster.command(Campaign.SAFE_LIMIT, "restore", "folder", user, "Lost");
+            assertThat(imap.messages("Lost")).isEqualTo(1);
+            imap.command("DELETE Lost");
+            imap.logout();
+        }
     }
 
     @Test
