@@ -139,7 +139,9 @@ final class LinkedSnapshot implements StoreSnapshot {
     }
 
     private Message message(MessageRow row) {
-        Rows.BodyRow body = Rows.BodyRow.decode(group.index().get(Keys.body(row.bodyId())));
+        byte[] value = group.index().get(Keys.body(row.bodyId()));
+        // A lost body is named when it is read: a restore has to list the folder that it repairs.
+        Rows.BodyRow body = value == null ? new Rows.BodyRow(0, row.size(), 0) : Rows.BodyRow.decode(value);
         return new Message(
                 row.uid(),
                 row.modSeq(),
@@ -157,7 +159,10 @@ final class LinkedSnapshot implements StoreSnapshot {
             try (MailStore.Body body = group.body(id)) {
                 reader.read(id, body.length(), body.stream(0, body.length()));
             } catch (StoreException e) {
-                throw new IOException(reads.whereabouts(id) + ": " + e.getMessage(), e);
+                throw new IOException(
+                        reads.whereabouts(id) + ": " + e.getMessage()
+                                + ". If the next backup fails too, restore its folder --in-place or delete it",
+                        e);
             }
         }
     }

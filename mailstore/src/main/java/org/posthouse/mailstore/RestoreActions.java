@@ -60,6 +60,9 @@ final class RestoreActions {
 
     private static void succeed(Work work, MailboxRow old, MailboxRow folder, UidSet superseded) {
         work.messages(old.id, UidSet.range(1, UID_MAX).minus(superseded), (uid, _, _, row) -> {
+            if (work.rows.get(Keys.body(row.bodyId())) == null) {
+                return; // its body is lost
+            }
             folder.uidNext = Math.max(folder.uidNext, uid); // POP3 knows a message by its UID
             work.reference(row.bodyId(), 1);
             work.place(
