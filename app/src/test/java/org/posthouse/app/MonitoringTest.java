@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.admin.ClientSettings;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -58,6 +59,9 @@ class MonitoringTest {
             assertThat(control.image().toString()).doesNotContain("me:pass");
             assertThat(posthouse("metrics").done())
                     .contains("posthouse_queue_messages{server=\"vs1\"} 0\n", "posthouse_node_up{node=\"n1\"} 1\n");
+            posthouse("settings set client-host Imap.Example.org.").done();
+            assertThat(ClientSettings.of(control.image(), control.status(), ANN).host())
+                    .isEqualTo("imap.example.org");
             undelete(
                     TransferService.of(node, control.image().directory().users().get(ANN)));
         } finally {

@@ -146,7 +146,7 @@ public enum MailProperty {
             "How much deleted mail is kept for each user, outside the quota."),
     CLIENT_HOST(
             "",
-            new SettingType("a host name", SettingType::domain),
+            new SettingType("a host name in ASCII", name -> SettingType.domain(name.toLowerCase(Locale.ROOT))),
             "The server that mail programs are told to use; if not set, the name that front ends greet with."),
     ;
 

@@ -297,6 +297,9 @@ final class Work {
     /// One row fewer or more names a body; with the last the body goes from the index.
     void reference(long bodyId, long change) {
         byte[] key = Keys.body(bodyId);
+        if (rows.get(key) == null) {
+            return; // Earlier releases could free a body too soon; its message must not stop apply.
+        }
         Rows.BodyRow body = Rows.BodyRow.decode(rows.get(key));
         long references = body.references() + change;
         if (references > 0) {
@@ -321,6 +324,9 @@ final class Work {
         byte[][] keys = Arrays.stream(ids).mapToObj(Keys::body).toArray(byte[][]::new);
         byte[][] values = index.get(keys, ids);
         for (int i = 0; i < ids.length; i++) {
+            if (values[i] == null) {
+                continue; // as in reference()
+            }
             Rows.BodyRow body = Rows.BodyRow.decode(values[i]);
             rows.replace(
                     keys[i],

@@ -137,6 +137,26 @@ final class DeletedMailTest {
     }
 
     @Test
+    void aMessageThatHasLostItsBodyCanBeMovedDeletedAndExpired() throws IOException {
+        Action.Appended lost = append("INBOX", "a");
+        try (Transaction rows = new Transaction(at.group.index(), at.group.hotRows())) {
+            long body = rows("INBOX").getFirst().bodyId();
+            rows.writeLocal(Keys.body(body), null);
+            rows.writeLocal(Keys.place(body, 0), null);
+            at.group.writeLocal(rows);
+        }
+        assertThat(bodies()).isZero();
+        long trash = at.create("Trash");
+        at.run(new Action.Move(lost.mailboxId(), lost.uids(), trash));
+        at.run(new Action.Expunge(trash, UidSet.of(1)));
+        assertThat(listed()).containsExactly("Trash:");
+        deleted.restore(ALL, "", 0);
+        at.run(new Action.Delete(USER, "Trash"));
+        minutes(200);
+        assertThat(at.group.index().any(Keys.ofMailbox(Keys.MAILBOX, trash))).isFalse();
+    }
+
+    @Test
     void nothingIsKeptWhileANodeHasAnEarlierRelease() throws IOException {
         close();
         open(StoreFixture.byFormerRules(folder.resolve("former")));
