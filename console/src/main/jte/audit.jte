@@ -14,14 +14,14 @@
       @template.part.field(label = "Command or change", name = "text", value = text, required = false)
       <button type="submit">Search</button>
     </form>
-    @template.part.table(columns = "When|Who|What|Outcome", empty = found.entries().isEmpty(), otherwise = "No entries.", rows = @`
+    @template.part.table(columns = "When|What|Outcome", empty = found.entries().isEmpty(), otherwise = "No entries.", rows = @`
       @for(AuditEntry entry : found.entries())
         <tr>
           <td><time datetime="${entry.time()}">${frame.time(Instant.parse(entry.time()).toEpochMilli())}</time></td>
-          <td><div>${entry.who()} <small>${entry.via()} ${entry.from()}</small></div></td>
           <td>
             <div>
-              <bdi>${entry.what()}</bdi>
+              <strong><bdi>${entry.what()}</bdi></strong>
+              <div>${entry.who()} · ${entry.via()} ${entry.from()}</div>
               @if(!entry.reason().isEmpty())<small>${entry.reason()}</small>@endif
               @for(AuditEntry.Difference change : entry.changes().stream().limit(5).toList())
                 <small>${change.item()}: ${change.before().isEmpty() ? "none" : change.before()} → ${change.after().isEmpty() ? "none" : change.after()}</small>

@@ -6,10 +6,8 @@
 `, body = @`
   <div class="card">
     @template.part.form(action = "/my/forward", submit = "Forward my mail", body = @`
-      <div class="fields">
-        @template.part.field(label = "Addresses, with commas between", name = "targets", value = forward.map(set -> String.join(", ", set.targets())).orElse(""))
-        @template.part.password()
-      </div>
+      @template.part.field(label = "Addresses, with commas between", name = "targets", value = forward.map(set -> String.join(", ", set.targets())).orElse(""))
+      <div class="fields">@template.part.password()</div>
       <p><label><input type="checkbox" name="keep-copy" checked="${(boolean) forward.map(Forward::keepCopy).orElse(true)}"> Keep a copy here</label></p>
     `)
   </div>

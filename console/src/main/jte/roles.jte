@@ -10,7 +10,7 @@
   @if(!unconfirmed.isEmpty())
     @template.part.card(title = "Waiting for confirmation", body = @`
       @for(Unconfirmed change : unconfirmed)
-        <p class="note warn">${Text.sentence(change.text())} This is undone at ${frame.time(change.until())}.</p>
+        <p>${Text.sentence(change.text())} This is undone at ${frame.time(change.until())}.</p>
       @endfor
       @if(manages)@template.part.form(action = "/access/confirm", submit = "Confirm")@endif
     `)

@@ -32,7 +32,10 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
         routes.get(ROLES, Permission.VIEW_AUDIT, this::roles);
         routes.post(ROLES + "/grant", change(ROLES, "role grant", "user", "role", "domain"));
         routes.post(ROLES + "/revoke", change(ROLES, "role revoke", "user"));
-        routes.post("/access/rules", change(ROLES, "access set", "networks", "second-factor"));
+        routes.post("/access/rules", visit -> {
+            visit.run("access set", visit.arguments("networks", "second-factor"));
+            visit.redirect(ROLES);
+        });
         routes.post("/access/confirm", change(ROLES, "access confirm"));
         routes.post("/access/end-session", change(ROLES, "access end-session", "id"));
         routes.post("/access/reset-second-factor", change("/people", "access reset-second-factor", "user"));

@@ -44,9 +44,10 @@ record ConsoleAccess(SampleCluster cluster, Chromium tab, ConsoleTour tour) {
 
     private void ownMail(String appPassword) throws IOException {
         try (ImapClient imap = ImapClient.login(cluster.imap(1), USER, appPassword, Campaign.SAFE_LIMIT)) {
-            imap.command("CREATE \"" + MARKUP + "\"");
-            imap.append(MARKUP, "", ("From: mia@example.org\r\nSubject: Plans\r\n\r\nHello\r\n").getBytes(UTF_8));
-            imap.command("DELETE \"" + MARKUP + "\"");
+            String folder = "Old " + MARKUP;
+            imap.command("CREATE \"" + folder + "\"");
+            imap.append(folder, "", ("From: mia@example.org\r\nSubject: Plans\r\n\r\nHello\r\n").getBytes(UTF_8));
+            imap.command("DELETE \"" + folder + "\"");
         }
         tab.open("/my/deleted?words=plans");
         tab.sees(MARKUP);
