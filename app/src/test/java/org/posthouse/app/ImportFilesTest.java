@@ -171,6 +171,9 @@ class ImportFilesTest {
         assertThat(run("import files mdbox --keep-uids " + home + "/mdbox").done())
                 .contains("2 messages imported.");
         assertThat(contents("mdbox", true)).isSubsetOf(contents("ann", true));
+        Files.delete(home.resolve("mdbox/storage/dovecot.map.index.log"));
+        assertThat(run("import files mdbox " + home + "/mdbox").out())
+                .contains("index files are missing", "2 already here");
     }
 
     @Test

@@ -50,26 +50,47 @@ final class DboxCopy implements AutoCloseable {
                 mail_location = %s:~/dbox
                 """.formatted(
                         folder, Files.isDirectory(source.resolve("storage")) ? "mdbox" : "sdbox"));
-        Path log = Files.createFile(folder.resolve("log"));
         if (owner(folder) == 0) { // Dovecot reads no mail as root
             Files.writeString(
                     configuration, "mail_uid = " + NOBODY + "\nmail_gid = " + NOBODY + "\n", StandardOpenOption.APPEND);
             handOver();
         }
+        Duration deadline = Duration.ofSeconds(SECONDS_MIN + bytes / BYTES_PER_SECOND_MIN);
+        if (lacksIndex(source)) { // doveadm would find no mail, and not say so
+            complaints.accept("index files are missing (INDEX= in mail_location?), so flags are lost, and moved or"
+                    + " deleted mail may be back where it arrived");
+            doveadm(deadline, complaints, "force-resync", "*");
+        }
+        doveadm(deadline, complaints, "backup", "maildir:~/maildir:LAYOUT=fs");
+        return home().resolve("maildir");
+    }
+
+    private static boolean lacksIndex(Path source) throws IOException {
+        try (Stream<Path> tree = Files.walk(source)) {
+            return tree.filter(file -> FileNames.of(file).matches("[um]\\.\\d+"))
+                    .map(Path::getParent)
+                    .distinct()
+                    .anyMatch(mails -> !Files.exists(
+                            mails.resolve(mails.endsWith("storage") ? "dovecot.map.index.log" : "dovecot.index.log")));
+        }
+    }
+
+    private void doveadm(Duration deadline, Consumer<String> complaints, String action, String argument)
+            throws IOException {
+        Path log = folder.resolve("log");
         var command = new ProcessBuilder(
-                        "doveadm", "-c", configuration.toString(), "backup", "maildir:~/maildir:LAYOUT=fs")
+                        "doveadm", "-c", folder.resolve("dovecot.conf").toString(), action, argument)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         command.environment().keySet().retainAll(Set.of("PATH"));
         command.environment().putAll(Map.of("USER", "import", "HOME", home().toString()));
-        int status = run(command, Duration.ofSeconds(SECONDS_MIN + bytes / BYTES_PER_SECOND_MIN));
+        int status = run(command, deadline);
         try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
             lines.filter(line -> status != 0 || line.contains("Error")).forEach(complaints);
         }
         if (status != 0) {
             complaints.accept("doveadm failed with status " + status + "; import this account by IMAP");
         }
-        return home().resolve("maildir");
     }
 
     private Path home() {
