@@ -72,6 +72,12 @@ final class ImportCommand implements Callable<Integer> {
     private int rounds;
 
     @Option(
+            names = "--mbsync-rounds",
+            defaultValue = "1",
+            description = "Its turns take longest. Default: ${DEFAULT-VALUE}.")
+    private int mbsyncRounds;
+
+    @Option(
             names = "--dir",
             paramLabel = "FOLDER",
             defaultValue = "/tmp",
@@ -121,7 +127,7 @@ final class ImportCommand implements Callable<Integer> {
             out.flush();
             for (int round = 1; round <= rounds; round++) {
                 posthouse(cluster, source, "round" + round + "-");
-                peers(source);
+                peers(source, round);
             }
         }
         Table table = new Table("", "seconds", "median", "messages/s", "ratio", "unchanged, s");
@@ -161,7 +167,7 @@ final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private void peers(Dovecot source) throws IOException {
+    private void peers(Dovecot source, int round) throws IOException {
         String imapc = ("imapc_host = 127.0.0.1\nimapc_port = %d\nimapc_user = %%u\nimapc_password ="
                         + " %s\nimapc_features = rfc822.size fetch-headers\nmail_prefetch_count = 20\n")
                 .formatted(source.imap().getPort(), Dovecot.PASSWORD);
@@ -171,7 +177,7 @@ final class ImportCommand implements Callable<Integer> {
                 "",
                 (target, user) ->
                         doveadm(target, user, "mdbox:" + source.folder().resolve("mail/" + user)));
-        if (Files.isExecutable(MBSYNC)) {
+        if (round > rounds - mbsyncRounds && Files.isExecutable(MBSYNC)) {
             peer("mbsync, into Dovecot", "", (target, user) -> mbsync(source, target, user));
         }
     }
@@ -248,6 +254,10 @@ final class ImportCommand implements Callable<Integer> {
             copy.run();
             times.computeIfAbsent(name, _ -> new ArrayList<>()).add((System.nanoTime() - begun) / 1e9);
         }
+        spec.commandLine()
+                .getOut()
+                .printf("  turn     %s: %s s%n", name, text(first.get(name).getLast()))
+                .flush();
     }
 
     private static double median(List<Double> times) {

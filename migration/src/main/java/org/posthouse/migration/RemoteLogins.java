@@ -171,17 +171,25 @@ public final class RemoteLogins implements ExternalPasswords {
         ImportAccount account = account(user);
         RemoteServer server = ImportAccount.server(node.image(), account.server());
         // A token or an app password means nothing there.
-        Optional<RemoteCredentials> typed = attempt.credentials().secret() instanceof Secret.Password(String password)
-                        && (user.ldap().isPresent() ? server.masterUser().isEmpty() : isKnown(user, password))
-                ? Optional.of(new RemoteCredentials("", account.login(), password))
-                : Optional.empty();
-        RemoteCredentials who = typed.isPresent()
-                ? typed.get()
-                : credentials(node, user, account)
-                        .orElseThrow(() -> new IOException("no password for the old server is known"));
-        Upstream upstream = protocol.equals("imap") ? imap(server, who, attempt.tag()) : pop3(server, who);
-        typed.ifPresent(right -> keep(user, account, right.password()));
-        return upstream;
+        if (attempt.credentials().secret() instanceof Secret.Password(String password)
+                && (user.ldap().isPresent() ? server.masterUser().isEmpty() : isKnown(user, password))) {
+            try {
+                Upstream upstream =
+                        open(server, protocol, new RemoteCredentials("", account.login(), password), attempt.tag());
+                keep(user, account, password);
+                return upstream;
+            } catch (RemoteRefusal e) {
+                LOG.info("{} is logged in with the password that is kept, since {}", user.address(), e.getMessage());
+            }
+        }
+        RemoteCredentials kept = credentials(node, user, account)
+                .orElseThrow(() -> new IOException("no password for the old server is known"));
+        return open(server, protocol, kept, attempt.tag());
+    }
+
+    private static Upstream open(RemoteServer server, String protocol, RemoteCredentials who, String tag)
+            throws IOException {
+        return protocol.equals("imap") ? imap(server, who, tag) : pop3(server, who);
     }
 
     private static Upstream imap(RemoteServer server, RemoteCredentials who, String tag) throws IOException {
