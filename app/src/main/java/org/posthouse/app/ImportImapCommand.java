@@ -44,6 +44,9 @@ final class ImportImapCommand extends OldServerCommand {
             description = "Keep what was deleted there since the last import; for users who work here.")
     private boolean keep;
 
+    @Option(names = "--force", description = "Delete here even if most of an account has gone there.")
+    private boolean force;
+
     @Mixin
     private OldServerOptions options;
 
@@ -55,7 +58,7 @@ final class ImportImapCommand extends OldServerCommand {
 
     @Override
     int run(ImportClient client) throws IOException {
-        Task task = keep ? Task.COPY_KEEPING : Task.COPY;
+        Task task = keep ? Task.COPY_KEEPING : force ? Task.COPY_FORCED : Task.COPY;
         if (from.isEmpty()) {
             if (list.isPresent() || password.isPresent() || options.given()) {
                 throw wrong("say which server these options are for: --from URL");

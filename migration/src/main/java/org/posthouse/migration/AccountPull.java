@@ -22,6 +22,9 @@ final class AccountPull {
     /// Messages compared to tell a renamed folder from another with the same UIDVALIDITY.
     private static final int SAMPLES = 3;
 
+    /// Fewer messages may go without a question, whatever part of the account they are.
+    private static final int LOSS_MIN = 10;
+
     private final SyncPass pass;
     private final SyncState state;
     private final UserMail mail;
@@ -30,6 +33,7 @@ final class AccountPull {
     private final NavigableMap<String, UserMail.Folder> byName = new TreeMap<>();
     private final Set<Long> linked = new HashSet<>();
     private long loadedNanos;
+    private boolean trusted;
 
     AccountPull(SyncPass pass, RemoteFolders remote) {
         this.pass = pass;
@@ -38,14 +42,16 @@ final class AccountPull {
         this.remote = remote;
     }
 
+    /// @param forced whether most of the account may be deleted
     /// @return the names there of the folders that could be opened and of which nothing was left out
-    Set<String> run() throws IOException {
+    Set<String> run(boolean forced) throws IOException {
         load();
         List<RemoteFolders.Folder> folders = remote.wanted();
         List<RemoteImap.Status> status = pass.imap()
                 .status(folders.stream().map(RemoteFolders.Folder::name).toList());
         pass.progress()
                 .expect(status.stream().mapToLong(RemoteImap.Status::messages).sum());
+        trusted = forced || !pass.mode().deletes() || !mostlyGone(status);
         if (!vanished().isEmpty()) {
             for (int i = 0; i < folders.size(); i++) {
                 followRename(folders.get(i), status.get(i));
@@ -61,13 +67,49 @@ final class AccountPull {
                 pass.progress().problem(folders.get(i).localName() + ": " + e.getMessage());
             }
         }
-        if (complete.size() == folders.size()) { // Else their mail may be in a folder that has not come.
+        if (trusted && complete.size() == folders.size()) { // Else their mail may be in a folder that has not come.
             for (FolderLink link : vanished()) {
                 followDelete(link);
             }
         }
         state.save();
         return complete;
+    }
+
+    /// A server without its mail disk shows an empty account, and the copy here may be the last.
+    ///
+    /// @throws RemoteRefusal if its INBOX is a new one too: then nothing is touched, so that all fits once it is back
+    private boolean mostlyGone(List<RemoteImap.Status> status) throws IOException {
+        long there = status.stream().mapToLong(RemoteImap.Status::messages).sum();
+        if (2 * there
+                >= byId.values().stream().mapToLong(UserMail.Folder::messages).sum()) {
+            return false;
+        }
+        List<String> wanted =
+                remote.wanted().stream().map(RemoteFolders.Folder::name).toList();
+        Set<String> listed = Set.copyOf(wanted);
+        long copied = 0;
+        for (FolderLink link : state.links()) {
+            copied += listed.contains(link.remoteName()) || !remote.has(link.remoteName())
+                    ? state.pairs(link).size()
+                    : 0;
+        }
+        int inbox = wanted.indexOf(MailboxNames.INBOX);
+        boolean anew = inbox >= 0
+                && state.link(MailboxNames.INBOX)
+                        .filter(link ->
+                                link.seen().uidValidity() != status.get(inbox).uidValidity())
+                        .isPresent();
+        if (2 * there >= copied || (!anew && copied - there < LOSS_MIN)) {
+            return false;
+        }
+        String why = "it shows " + there + " messages where there were " + copied + ", so none is deleted here;"
+                + " if they are meant to go, run 'posthouse import imap " + mail.user() + " --force'";
+        if (anew) {
+            throw new RemoteRefusal(why);
+        }
+        pass.progress().problem(pass.server().url() + ": " + why);
+        return true;
     }
 
     private void load() throws IOException {
@@ -125,7 +167,7 @@ final class AccountPull {
         if (status.modSeq() > 0 && status.equals(link.seen()) && !pass.imap().gmail()) {
             pass.progress().present(status.messages());
         } else {
-            complete = new FolderPull(pass, folder, local, link).run();
+            complete = new FolderPull(pass, folder, local, link).run(trusted);
         }
         if (!state.current(link).sharesUids()
                 && status.messages() > 0

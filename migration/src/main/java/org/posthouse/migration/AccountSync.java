@@ -29,6 +29,7 @@ final class AccountSync {
     private final ImportProgress progress;
     private final Pause pause;
     private volatile RemoteImap open;
+    private boolean forced;
 
     /// Waits.
     interface Pause {
@@ -43,6 +44,11 @@ final class AccountSync {
         this.mail = mail;
         this.progress = progress;
         this.pause = pause;
+    }
+
+    /// Lets passes delete even most of the account.
+    void force() {
+        forced = true;
     }
 
     /// As [AccountPush#pending].
@@ -92,7 +98,7 @@ final class AccountSync {
                     new SyncPass(imap, server, mail, new SyncState(mail, source), mode, progress, new HashSet<>());
             imap.logIn(who);
             RemoteFolders folders = new RemoteFolders(imap, server.excluded(), progress);
-            Set<String> pulled = new AccountPull(pass, folders).run();
+            Set<String> pulled = new AccountPull(pass, folders).run(forced);
             if (mode == SyncMode.REMOTE || mode == SyncMode.RETURN) {
                 new AccountPush(pass, folders).run(pulled);
             }

@@ -41,8 +41,9 @@ final class FolderPull {
         this.link = link;
     }
 
+    /// @param trusted whether what is missing there was deleted
     /// @return whether nothing was left out
-    boolean run() throws IOException {
+    boolean run(boolean trusted) throws IOException {
         RemoteImap.Status status = pass.imap().select(remote.name(), false);
         RemoteImap.Status before = link.seen();
         boolean renumbered = status.uidValidity() != before.uidValidity()
@@ -54,14 +55,14 @@ final class FolderPull {
         NavigableMap<Long, Flags> missing = new TreeMap<>(listing.messages());
         current.forEach(pair -> missing.remove(pair.remoteUid()));
         pass.progress().present(status.messages() - missing.size());
-        boolean complete = listing.complete();
+        boolean complete = trusted && listing.complete();
         if (!missing.isEmpty()) {
             complete &= fetch(missing, current);
             pairs = state.pairs(link);
             current = current(pairs);
         }
         flags(current, listing.messages());
-        if (listing.complete()) {
+        if (trusted && listing.complete()) {
             expunge(pairs, listing.messages().keySet(), complete);
         }
         end(complete ? status : link.seen(), current);
@@ -139,13 +140,13 @@ final class FolderPull {
         }
     }
 
-    /// Removes any number of messages here.
+    /// Removes any number of messages here, so that `undelete` has them.
     static void remove(SyncPass pass, FolderLink link, Stream<Long> uids) throws IOException {
         for (List<Long> some :
                 uids.gather(Gatherers.windowFixed(REMOVED_AT_ONCE)).toList()) {
             pass.progress()
                     .removed(pass.mail()
-                            .execute(new Action.Remove(link.localId(), UidSet.of(some)))
+                            .execute(new Action.Remove(link.localId(), UidSet.of(some), true))
                             .uids()
                             .count());
         }

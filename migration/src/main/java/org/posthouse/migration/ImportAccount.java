@@ -62,6 +62,8 @@ public record ImportAccount(
         CHECK,
         COPY,
         COPY_KEEPING,
+        /// Also if most of the account is deleted by that.
+        COPY_FORCED,
         MOVE_IN,
         MOVE_BACK
     }

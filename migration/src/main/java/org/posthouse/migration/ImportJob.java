@@ -107,6 +107,10 @@ final class ImportJob {
                 case CHECK -> check();
                 case COPY -> pass(usual(SyncMode.COPY));
                 case COPY_KEEPING -> pass(usual(SyncMode.COPY_KEEPING));
+                case COPY_FORCED -> {
+                    sync.force();
+                    pass(usual(SyncMode.COPY));
+                }
                 case MOVE_IN -> moveIn();
                 case MOVE_BACK -> moveBack();
             }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.DeletedMail;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
@@ -34,6 +35,8 @@ class AccountSyncTest {
     private final LocalMail here = new LocalMail(UserMail.local(store, UUID.randomUUID() + "@example.org"));
     private final List<Duration> pauses = new ArrayList<>();
     private RemoteServer server = RemoteServer.at(old.url());
+
+    private boolean forced;
 
     AccountSyncTest() throws IOException {}
 
@@ -56,8 +59,11 @@ class AccountSyncTest {
         ImportProgress progress = new ImportProgress();
         old.bodiesSent.set(0);
         old.commands.clear();
-        new AccountSync(server, "ann", here.mail(), progress, pauses::add)
-                .run(new RemoteCredentials("", "ann", "secret"), mode);
+        AccountSync sync = new AccountSync(server, "ann", here.mail(), progress, pauses::add);
+        if (forced) {
+            sync.force();
+        }
+        sync.run(new RemoteCredentials("", "ann", "secret"), mode);
         return progress.report(0, ImportReport.State.DONE, "");
     }
 
@@ -195,6 +201,28 @@ class AccountSyncTest {
         });
         assertThat(sync(SyncMode.COPY).problems()).isEmpty();
         assertSame();
+    }
+
+    @Test
+    void anAccountThatIsMostlyGoneStaysHereUnlessForced() throws IOException {
+        LongStream.rangeClosed(1, 12).forEach(uid -> inbox.put(uid, "m" + uid));
+        old.folder("A").put(1, "a");
+        sync(SyncMode.COPY);
+        List<String> before = here.all();
+        old.folders.clear();
+        old.folder("INBOX").validity = 15;
+        assertThatThrownBy(() -> sync(SyncMode.CUT_OVER)).hasMessageContaining("0 messages where there were 13");
+        old.folders.put("INBOX", inbox);
+        inbox.mail.clear();
+        for (SyncMode mode : List.of(SyncMode.COPY, SyncMode.REMOTE, SyncMode.CUT_OVER)) {
+            assertThat(sync(mode).problems()).singleElement().asString().contains("--force");
+            assertThat(here.all()).isEqualTo(before);
+        }
+        forced = true;
+        sync(SyncMode.COPY);
+        assertThat(here.all()).isEmpty();
+        assertThat(new DeletedMail(here.mail()).list(DeletedMail.Filter.ALL, 99))
+                .hasSize(13);
     }
 
     @Test
