@@ -1,12 +1,12 @@
 @import java.util.List
 @param Frame frame
 @param List<Chart> charts
-@template.layout(frame = frame, title = "Charts", lead = "The whole cluster. A gap means that nothing was recorded.", live = true, body = @`
+@template.layout(frame = frame, title = "Charts", lead = "The whole cluster. Lines grow as history is recorded.", live = true, body = @`
   @template.part.tabs(frame.path(), List.of("/charts", "Day", "/charts/week", "Week", "/charts/month", "Month"))
   <div class="columns">
     @for(Chart chart : charts)
       @template.part.card(title = chart.series().title(), lead = chart.summary(), body = @`
-        @if(!chart.empty())
+        @if(chart.hasTrend())
           <div class="chart" role="img" aria-label="${chart.series().title()} over time">
             <div class="values"><span>${chart.label(chart.top())}</span><span>${chart.label(chart.top() / 2)}</span><span>0</span></div>
             @template.plot(chart, true)

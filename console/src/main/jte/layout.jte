@@ -33,7 +33,7 @@
       @for(Menu.Section section : frame.menu())
         <p>${section.title()}</p>
         @for(Menu.Link link : section.links())
-          <a href="${link.path()}" aria-current="${frame.current(link)}">${link.label()}</a>
+          @if(frame.lists(link))<a href="${link.path()}" aria-current="${frame.current(link)}">${link.label()}</a>@endif
         @endfor
       @endfor
       <div class="person">

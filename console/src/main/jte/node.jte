@@ -25,7 +25,7 @@
   </div>
   <div class="card">
     <dl>
-      <dt>State</dt><dd>@template.nodeState(it) <small>since ${frame.time(it.since())}: ${it.reason()}</small></dd>
+      <dt>State</dt><dd>@template.nodeState(it) <small>since ${frame.time(it.since())}${it.state() == NodeState.UP ? "" : ": " + it.reason()}</small></dd>
       <dt>Virtual servers</dt><dd>@template.nodeRoles(cluster, it.name())</dd>
       @if(it.state() == NodeState.UP)<dt>If it stops now</dt><dd>${Forecast.loss(cluster, it.name()).text()}</dd>@endif
       <dt>Disk</dt><dd>@template.disk(it)</dd>

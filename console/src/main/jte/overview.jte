@@ -32,7 +32,7 @@
       <a class="card" href="/charts">
         <small>${tile.series().title()}</small>
         <span><strong>${tile.label(tile.latest())}</strong> <small>${tile.unit()}</small></span>
-        @template.plot(tile, false)
+        @if(tile.hasTrend())@template.plot(tile, false)@endif
       </a>
     @endfor
   </div>

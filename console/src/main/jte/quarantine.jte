@@ -3,7 +3,9 @@
 @import java.util.Map
 @import org.posthouse.admin.Permission
 @import org.posthouse.quarantine.Listed
+@import org.posthouse.cluster.ClusterImage
 @param Frame frame
+@param ClusterImage image
 @param JsonNode filter
 @param List<Listed> messages
 <%-- Not live: a new message would push another under the pointer that is about to release one. --%>
@@ -15,6 +17,7 @@
       @template.part.field(label = "Subject", name = "subject", value = filter.path("subject").asText(), required = false)
     `)
     <div id="results">
+      @template.incomplete(image)
       @template.part.table(columns = "Message|Since|Why|Actions", empty = messages.isEmpty(),
           otherwise = filter.isEmpty() ? "The quarantine is empty." : "Nothing matches.", rows = @`
         @for(Listed message : messages)
@@ -41,7 +44,7 @@
       `)
       @if(!messages.isEmpty())
         <p class="pager muted">
-          @if(messages.size() == MailPages.MESSAGES_MAX)These are the newest ${messages.size()}. Search to see others.@endif
+          @if(messages.size() == MailPages.MESSAGES_MAX)These are the newest ${messages.size()}. Search to see others; an export has up to ${Text.number(MailPages.EXPORTED_MAX)}.@endif
           <a href="/quarantine/export?${frame.query()}" download>Export as CSV</a>
         </p>
       @endif

@@ -2,7 +2,9 @@
 @import java.util.List
 @import java.util.Map
 @import org.posthouse.transport.QueueView
+@import org.posthouse.cluster.ClusterImage
 @param Frame frame
+@param ClusterImage image
 @param JsonNode filter
 @param List<QueueView.Message> messages
 @template.layout(frame = frame, title = "Queue", lead = "Mail that waits to leave, oldest first.", actions = @`
@@ -15,6 +17,7 @@
       @template.part.field(label = "Destination domain", name = "destination", value = filter.path("destination").asText(), required = false)
     `)
     <div id="results" data-live="results">
+      @template.incomplete(image)
       @template.part.table(columns = "Message|Since|Last try|Actions", empty = messages.isEmpty(),
           otherwise = filter.isEmpty() ? "Nothing is waiting." : "Nothing matches.", rows = @`
         @for(var message : messages)

@@ -1,5 +1,6 @@
 @import java.util.List
 @import java.util.Map
+@import org.posthouse.admin.SecondFactors
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.DirectoryImage.User
 @import static org.posthouse.admin.Permission.TRACE
@@ -12,6 +13,12 @@
 @template.layout(frame = frame, title = Text.address(user.address()), actions = @`
   @if(frame.may(TRACE))<a class="button quiet" href="${Text.url("/trace", "q", user.address())}">Trace mail</a>@endif
   @template.action(frame = frame, operation = "user sign-out", with = who, submit = "End sessions")
+  @if(SecondFactors.has(image, user) && frame.offers("access reset-second-factor"))
+    @template.part.form(action = "/access/reset-second-factor", submit = "Reset second factor", look = "quiet",
+        confirm = "Remove the second factor of " + user.address() + "?", body = @`
+      <input type="hidden" name="user" value="${user.address()}">
+    `)
+  @endif
   @if(user.enabled())
     @template.action(frame = frame, operation = "user disable", with = who, submit = "Disable",
         confirm = "Disable " + user.address() + "? They can then neither log in nor get mail.")

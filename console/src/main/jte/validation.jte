@@ -21,7 +21,7 @@
   @if(newest.isPresent())
     !{var report = newest.get();}
     !{var broken = report.with(Rule.Outcome.BROKEN);}
-    <div class="card headline ${Tone.of(report.level()).css()}">
+    <div class="card headline ${report.tone().css()}">
       <div>
         <h2>${report.level().equals("limited") ? "Support for this cluster is limited" : "This cluster is " + report.level()}</h2>
         <p>${Text.count(broken.size(), "rule")} broken, as of ${frame.time(report.at())}.</p>

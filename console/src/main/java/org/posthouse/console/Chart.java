@@ -8,8 +8,18 @@ record Chart(Series series, List<Series.Point> points) {
     private static final int WIDTH = 1000;
     private static final int HEIGHT = 100;
 
-    boolean empty() {
-        return points.stream().allMatch(point -> Double.isNaN(point.value()));
+    /// It begins where the record does, so that a young cluster's line is more than a dot.
+    Chart {
+        points = points.stream().dropWhile(point -> Double.isNaN(point.value())).toList();
+    }
+
+    private boolean empty() {
+        return points.isEmpty();
+    }
+
+    /// Whether enough is recorded for a line.
+    boolean hasTrend() {
+        return points.stream().filter(point -> Double.isFinite(point.value())).count() > 1;
     }
 
     double peak() {

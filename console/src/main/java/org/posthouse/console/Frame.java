@@ -33,6 +33,11 @@ record Frame(
         return caller.map(Menu::of).orElse(List.of());
     }
 
+    /// An administrator's menu is long, so it has the pages about their own mail only while they are at their account.
+    boolean lists(Menu.Link link) {
+        return !link.path().startsWith("/my/") || path.startsWith("/my/") || path.startsWith("/account");
+    }
+
     boolean may(Permission permission) {
         return caller.filter(who -> who.may(permission)).isPresent();
     }

@@ -6,15 +6,19 @@ import static org.posthouse.admin.Permission.VIEW_QUARANTINE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.transport.QueueView;
+import org.posthouse.wire.Csv;
 
 /// Queue, trace and quarantine. They show envelopes and subjects, never the content of a message.
 final class MailPages {
     static final int MESSAGES_MAX = 100;
     static final int TRACED_MAX = 20;
+    static final int EXPORTED_MAX = 5000;
 
     /// What `trace --json` prints for a message.
     record Traced(String id, String sender, List<Step> steps) {
@@ -24,22 +28,22 @@ final class MailPages {
     private MailPages() {}
 
     static void register(Routes routes) {
-        routes.get("/queue", VIEW_CLUSTER, MailPages::queue);
-        routes.get("/trace", TRACE, MailPages::trace);
-        routes.get("/quarantine", VIEW_QUARANTINE, MailPages::quarantine);
         routes.get(
-                "/quarantine/export",
+                "/queue", VIEW_CLUSTER, visit -> queue(visit, routes.cluster().image()));
+        routes.get("/trace", TRACE, MailPages::trace);
+        routes.get(
+                "/quarantine",
                 VIEW_QUARANTINE,
-                visit -> visit.download(
-                        "quarantine.csv",
-                        "quarantine list",
-                        quarantineFilter(visit).put("csv", true).put("max", 10_000)));
+                visit -> quarantine(visit, routes.cluster().image()));
+        routes.get("/quarantine/export", VIEW_QUARANTINE, MailPages::export);
     }
 
-    private static void queue(Visit visit) {
+    private static void queue(Visit visit, ClusterImage image) {
         ObjectNode filter = visit.arguments("sender", "recipient", "destination");
         JsonNode found = visit.run("queue list", filter.deepCopy().put("max", MESSAGES_MAX));
-        visit.show("queue", Map.of("filter", filter, "messages", Results.list(found, QueueView.Message.class)));
+        visit.show(
+                "queue",
+                Map.of("image", image, "filter", filter, "messages", Results.list(found, QueueView.Message.class)));
     }
 
     private static void trace(Visit visit) {
@@ -49,10 +53,24 @@ final class MailPages {
         visit.show("trace", Map.of("query", query, "messages", found.reversed()));
     }
 
-    private static void quarantine(Visit visit) {
-        JsonNode found = visit.run("quarantine list", quarantineFilter(visit).put("max", MESSAGES_MAX));
+    private static void quarantine(Visit visit, ClusterImage image) {
         visit.show(
-                "quarantine", Map.of("filter", quarantineFilter(visit), "messages", Results.list(found, Listed.class)));
+                "quarantine",
+                Map.of("image", image, "filter", quarantineFilter(visit), "messages", held(visit, MESSAGES_MAX)));
+    }
+
+    private static void export(Visit visit) {
+        StringBuilder csv = new StringBuilder(Csv.BOM + Csv.row("id", "time", "from", "for", "subject", "reason"));
+        for (Listed each : held(visit, EXPORTED_MAX)) {
+            String time = Instant.ofEpochSecond(each.seconds()).toString();
+            csv.append(Csv.row(
+                    each.id(), time, each.from(), String.join(" ", each.recipients()), each.subject(), each.reason()));
+        }
+        visit.download("quarantine.csv", csv.toString());
+    }
+
+    private static List<Listed> held(Visit visit, int max) {
+        return Results.list(visit.run("quarantine list", quarantineFilter(visit).put("max", max)), Listed.class);
     }
 
     private static ObjectNode quarantineFilter(Visit visit) {

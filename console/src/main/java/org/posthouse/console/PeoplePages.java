@@ -22,7 +22,13 @@ record PeoplePages(ClusterView cluster) {
         routes.get("/people/user", VIEW_PEOPLE, this::user);
         routes.get("/people/add", MANAGE_PEOPLE, visit -> visit.show("userAdd", Map.of("image", cluster.image())));
         routes.get(
-                "/people/export", VIEW_PEOPLE, visit -> visit.download("users.csv", "user export", visit.arguments()));
+                "/people/export",
+                VIEW_PEOPLE,
+                visit -> visit.download(
+                        "users.csv",
+                        visit.run("user export", visit.arguments())
+                                .path("message")
+                                .asText()));
     }
 
     private void list(Visit visit) {

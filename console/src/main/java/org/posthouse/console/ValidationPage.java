@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.admin.Operations;
@@ -21,6 +22,13 @@ record ValidationPage(ClusterView cluster, Operations operations) {
 
     /// Part of what `validate --json` prints.
     record Report(long at, String level, List<Rule.Verdict> verdicts, List<String> survives) {
+        /// A supported cluster can still break rules that matter.
+        Tone tone() {
+            return with(Rule.Outcome.BROKEN).stream()
+                    .map(verdict -> Tone.of(verdict.severity().text()))
+                    .reduce(Tone.of(level), BinaryOperator.maxBy(Comparator.naturalOrder()));
+        }
+
         /// The gravest first.
         List<Rule.Verdict> with(Rule.Outcome outcome) {
             return verdicts.stream()

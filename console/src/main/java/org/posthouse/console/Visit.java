@@ -127,9 +127,7 @@ final class Visit {
         send("text/html", Templates.render(template, frame, parameters));
     }
 
-    /// Answers with the CSV that an operation prints.
-    void download(String file, String operation, ObjectNode arguments) {
-        String csv = run(operation, arguments).path("message").asText();
+    void download(String file, String csv) {
         response.header("Content-Disposition", "attachment; filename=" + file);
         send("text/csv", csv);
     }

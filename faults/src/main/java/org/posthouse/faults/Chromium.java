@@ -23,16 +23,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.posthouse.testkit.Wait;
 
 /// A tab of the machine's Chromium, driven by Playwright as a person would: by labels and visible words. It reaches
 /// only the loopback address, and nothing is downloaded.
 final class Chromium implements AutoCloseable {
-    private static final double PATIENCE_MILLIS = 120_000;
+    private static final int PATIENCE_MILLIS = (int) Wait.PATIENCE.toMillis();
 
+    /// live.js rests meanwhile, since axe-core cannot judge a page that changes under it.
     private static final String AXE = """
-            async () => (await axe.run({resultTypes: ['violations'], preload: false})).violations
-                .map(found => found.id + ' at ' + found.nodes[0].html)
-                .concat(document.documentElement.scrollWidth > innerWidth ? ['wider than the screen'] : [])""";
+            async () => {
+                disconnect();
+                while (fetching) await new Promise(requestAnimationFrame);
+                const {violations} = await axe.run({resultTypes: ['violations'], preload: false});
+                connect();
+                return violations.map(found => found.id + ' at ' + found.nodes[0].html)
+                    .concat(root.scrollWidth > innerWidth ? ['wider than the screen'] : []);
+            }""";
 
     private static final String TIMED_FETCH = """
             async path => {
@@ -147,6 +154,7 @@ final class Chromium implements AutoCloseable {
 
     /// The same, and waits for the page that follows.
     void submit(String button) throws IOException {
+        page.waitForLoadState();
         page.evaluate("document.querySelector('main').dataset.left = 'yes'");
         send(button);
         await("main:not([data-left])");
@@ -185,7 +193,7 @@ final class Chromium implements AutoCloseable {
 
     /// Makes the page believe that another version of the server has sent it.
     void pretendVersion(String version) {
-        page.evaluate("version => document.documentElement.dataset.version = version", version);
+        page.evaluate("version => { root.dataset.version = version; connect(); }", version);
     }
 
     /// Where the menu and the tabs lead.

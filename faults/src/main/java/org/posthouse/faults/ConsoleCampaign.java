@@ -58,6 +58,9 @@ final class ConsoleCampaign extends Campaign {
     @Option(names = "--pictures", paramLabel = "FOLDER", description = "Save screenshots: desk and phone, both themes.")
     private Optional<Path> pictures = Optional.empty();
 
+    @Option(names = "--looks", split = ",", paramLabel = "LOOK", description = "Only some of ${COMPLETION-CANDIDATES}.")
+    private List<Look> looks = List.of(Look.values());
+
     @Option(names = "--users", paramLabel = "N", description = "Add so many users first, and print each page's time.")
     private int users;
 
@@ -133,11 +136,12 @@ final class ConsoleCampaign extends Campaign {
 
     private void browse(Chromium opened) throws IOException {
         tab = opened;
-        tour = new ConsoleTour(tab, report(), pictures, quick);
+        tour = new ConsoleTour(tab, report(), pictures, looks, quick);
         ConsoleChores chores = new ConsoleChores(cluster, tab, tour);
         signIn();
         addUser();
         releaseAndTrace();
+        showMailboxName();
         if (!quick) {
             chores.fill();
         }
@@ -215,6 +219,17 @@ final class ConsoleCampaign extends Campaign {
         report().say("released and traced");
     }
 
+    private void showMailboxName() throws IOException {
+        try (ImapClient imap = ImapClient.login(cluster.imap(1), ADMIN, PASSWORD, SAFE_LIMIT)) {
+            imap.command("CREATE \"" + MARKUP + "\"");
+            imap.append(MARKUP, "(\\Deleted)", "Subject: Minutes\r\n\r\n".getBytes(UTF_8));
+            imap.select(MARKUP);
+            imap.command("EXPUNGE");
+        }
+        tab.open("/my/deleted");
+        tab.sees(MARKUP);
+    }
+
     /// One tab orders the move; another only watches, and is never loaded again.
     private void moveWhileTheOwnerDies() throws IOException {
         ClusterStatus status = awaitSafe(cluster);
@@ -230,8 +245,9 @@ final class ConsoleCampaign extends Campaign {
         report().say("%s died during the move; the page shows vs1 on %s", server.owner(), server.heir());
         tour.inspect("servers-vs1-moved", Look.DESK_LIGHT);
         tab.pretendVersion("older");
-        cluster.startNode(server.owner());
         tab.await("html:not([data-version=older])");
+        cluster.startNode(server.owner());
+        awaitSafe(cluster);
     }
 
     /// Sooner or later it is the node that serves the page.

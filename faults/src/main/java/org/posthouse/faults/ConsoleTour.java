@@ -14,7 +14,7 @@ import org.posthouse.faults.Chromium.Look;
 /// Opens every page of the console, and checks, pictures and times it.
 ///
 /// @param quick whether axe-core sees only the pages given to [#inspect], in one look each
-record ConsoleTour(Chromium tab, Report report, Optional<Path> pictures, boolean quick) {
+record ConsoleTour(Chromium tab, Report report, Optional<Path> pictures, List<Look> looks, boolean quick) {
     private static final int PAGE_MILLIS_GOAL = 200;
     private static final int FETCHES = 9;
 
@@ -34,21 +34,21 @@ record ConsoleTour(Chromium tab, Report report, Optional<Path> pictures, boolean
                     path.equals("/")
                             ? "overview"
                             : path.substring(1).replaceAll("=.*", "").replaceAll("\\W", "-"),
-                    quick ? List.of() : List.of(Look.values()));
+                    quick ? List.of() : looks);
         }
         return paths;
     }
 
     /// Checks the page as it is now.
     void inspect(String name, Look ifQuick) throws IOException {
-        check(name, quick ? List.of(ifQuick) : List.of(Look.values()));
+        check(name, quick ? List.of(ifQuick) : looks);
     }
 
-    private void check(String name, List<Look> looks) throws IOException {
+    private void check(String name, List<Look> wanted) throws IOException {
         if (tab.has("[onerror]")) {
             report.failed(name + ": a stranger's text became markup");
         }
-        for (Look look : looks) {
+        for (Look look : wanted) {
             String shown = name + "." + look.name().toLowerCase(Locale.ROOT).replace('_', '-');
             tab.wear(look);
             tab.barriers().forEach(barrier -> report.failed(shown + ": " + barrier));
