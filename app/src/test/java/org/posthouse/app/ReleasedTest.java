@@ -106,6 +106,16 @@ class ReleasedTest {
         }
     }
 
+    @Test
+    void mailDeletedAtStoreLevel5ComesBack() throws Exception {
+        ClusterFolder folder = unpack("397cc3a");
+        var _ = start(folder);
+        assertMail("397cc3a");
+        assertThat(Typed.on(posthouse, folder.dir(), "undelete restore user1 --all")
+                        .done())
+                .contains("2 messages restored");
+    }
+
     /// A line has a command, its least and most parameters, and its options: `=` takes a value, `!` is required.
     @Test
     void commandsAndOptionsAreStillThere() throws IOException {
