@@ -140,7 +140,8 @@ final class UserCommand extends OperatorCommand {
 
     private int add(ClusterControl control, Path from, Optional<String> virtualServer, ByteSize quota, boolean quiet)
             throws IOException {
-        UserTable.Table table = UserFile.read(from);
+        UserTable.Table table = UserFile.read(from).basic();
+        table.warnings().stream().map(LogText::escaped).forEach(this::tell);
         UserImport users = new UserImport(
                 control.image(),
                 table.rows(),
@@ -148,7 +149,6 @@ final class UserCommand extends OperatorCommand {
         if (!users.bad().isEmpty()) {
             throw new IOException("no user was added, because of " + from + ":\n  " + String.join("\n  ", users.bad()));
         }
-        table.warnings().stream().map(LogText::escaped).forEach(this::tell);
         if (!users.weak().isEmpty() && !quiet) {
             tell("posthouse: " + users.weak().size() + " passwords are taken, but easily guessed: "
                     + UserTable.lineNumbers(users.weak()));

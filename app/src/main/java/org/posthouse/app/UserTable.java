@@ -4,9 +4,12 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.posthouse.wire.Csv;
 
@@ -80,7 +83,23 @@ final class UserTable {
     }
 
     /// @param warnings sentences about what is not read
-    record Table(String format, List<Row> rows, List<String> warnings) {}
+    record Table(String format, List<Row> rows, List<String> warnings) {
+        /// As `user add --from` reads it. Its scripts may have columns such as `Forward` that must stay without effect.
+        Table basic() {
+            Set<Column> read = EnumSet.of(Column.ADDRESS, Column.PASSWORD, Column.QUOTA, Column.VIRTUAL_SERVER);
+            List<Row> fewer = new ArrayList<>();
+            for (Row row : rows) {
+                Map<Column, String> cells = new HashMap<>(row.cells);
+                cells.keySet().retainAll(read);
+                fewer.add(new Row(row.line, cells, row.error));
+            }
+            List<String> told = new ArrayList<>(warnings);
+            if (!fewer.equals(rows)) {
+                told.add("Only address, password, quota and virtual server are read; 'user import' reads more.");
+            }
+            return new Table(format, fewer, told);
+        }
+    }
 
     private record Line(int number, List<String> cells) {
         boolean blank() {

@@ -22,6 +22,14 @@ import org.posthouse.cluster.FirstPlan;
 
 /// Tables of users as people save them, and what is said of rows that are wrong.
 class UserTableTest {
+    @Test
+    void userAddIgnoresTheColumnsOfUserImport() {
+        var table = UserTable.parse("address,password,Alias,Forward,Active\nann,secret,a,x@example.net,no")
+                .basic();
+        assertThat(table.rows().getFirst().cells()).containsOnlyKeys(Column.ADDRESS, Column.PASSWORD);
+        assertThat(table.warnings()).singleElement().asString().contains("user import");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             address,password                 | ann@example.org,grün | UTF-8        |
