@@ -164,7 +164,13 @@ final class S3Storage implements Storage {
                     return response;
                 }
             } catch (IOException e) {
-                if (attempt == TRIES || e.getCause() instanceof CertificateException) {
+                if (e.getCause() instanceof CertificateException) {
+                    throw new IOException(
+                            "the certificate of " + target.endpoint() + " is not trusted (--ca names an authority): "
+                                    + e.getMessage(),
+                            e);
+                }
+                if (attempt == TRIES) {
                     throw new IOException(target.endpoint() + " fails: " + Report.reason(e), e);
                 }
             }
@@ -208,6 +214,7 @@ final class S3Storage implements Storage {
             SSLParameters parameters = tls.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             tls.setSSLParameters(parameters);
+            tls.startHandshake();
             return tls;
         } catch (GeneralSecurityException e) {
             throw new IOException("the trusted certificates cannot be used", e);
