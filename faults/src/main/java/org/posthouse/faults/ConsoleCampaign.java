@@ -182,7 +182,7 @@ final class ConsoleCampaign extends Campaign {
 
     private void addUser() throws IOException {
         tab.open("/people/add");
-        tab.type("Address", MARKUP);
+        tab.type("Address", MARKUP + "@example.org");
         tab.type("Password", PASSWORD);
         tab.choose("Virtual server", "vs1");
         tab.press("Add the user");

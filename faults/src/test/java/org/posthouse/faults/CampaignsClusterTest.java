@@ -103,6 +103,15 @@ class CampaignsClusterTest {
         CAMPAIGNS.holds("pop3", "--rounds", "1", "--messages", "20");
     }
 
+    /// After those that read all mailboxes, since its mail is in no ledger.
+    @Test
+    @Order(10)
+    void anAdministratorWorksInTheConsoleWhileANodeDies() throws IOException {
+        Optional<String> missing = new ConsoleCampaign().missing();
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        CAMPAIGNS.holds("console", "--quick");
+    }
+
     /// Last, because it changes the cluster's settings.
     @Test
     @Order(Integer.MAX_VALUE)
