@@ -78,7 +78,7 @@ final class AccountPull {
 
     /// A server without its mail disk shows an empty account, and the copy here may be the last.
     ///
-    /// @throws RemoteRefusal if its INBOX is a new one too: then nothing is touched, so that all fits once it is back
+    /// @throws RemoteRefusal if its INBOX is new too: then nothing is touched, so that all fits once it is back
     private boolean mostlyGone(List<RemoteImap.Status> status) throws IOException {
         long there = status.stream().mapToLong(RemoteImap.Status::messages).sum();
         if (2 * there
