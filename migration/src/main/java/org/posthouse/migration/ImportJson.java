@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.shredzone.acme4j.toolbox.JSON;
 
 /// The records of an import as JSON: in the registry, in memos and on links.
 public final class ImportJson {
