@@ -18,7 +18,7 @@
       @for(AuditEntry entry : found.entries())
         <tr>
           <td><time datetime="${entry.time()}">${frame.time(Instant.parse(entry.time()).toEpochMilli())}</time></td>
-          <td class="whole">
+          <td>
             <div>
               <strong><bdi>${entry.what()}</bdi></strong>
               <div>${entry.who()} · ${entry.via()} ${entry.from()}</div>
