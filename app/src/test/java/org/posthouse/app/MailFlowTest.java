@@ -92,6 +92,7 @@ class MailFlowTest {
                                     List.of(NodeTest.MACHINE, NodeTest.MAIL, NodeTest.CERTIFICATES), List.of(), _ -> {})
                             .mail()
                             .orElseThrow())
+                    .filteredOn(check -> check.topic() != MailCheck.Topic.BACKUP)
                     .hasSize(5) // three of the front end, two of the virtual server
                     .allMatch(check -> check.topic() == MailCheck.Topic.RELAY && check.outcome() == Rule.Outcome.KEPT);
             assertThat(control.image().toString()).doesNotContain(PASSWORD);

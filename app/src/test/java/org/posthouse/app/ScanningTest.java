@@ -152,7 +152,7 @@ class ScanningTest {
         assertThat(control.facts(List.of(NodeTest.MACHINE, NodeTest.SCANNING), List.of(), _ -> {})
                         .mail()
                         .orElseThrow())
-                .filteredOn(check -> check.outcome() == Rule.Outcome.BROKEN)
+                .filteredOn(check -> check.topic() != MailCheck.Topic.BACKUP && check.outcome() == Rule.Outcome.BROKEN)
                 .extracting(MailCheck::subject)
                 .containsOnly("vs2", "rule ann", "vs1/blind on n1");
 
