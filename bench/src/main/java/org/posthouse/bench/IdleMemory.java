@@ -18,6 +18,7 @@ import org.posthouse.testkit.Processes;
 final class IdleMemory {
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
+    private static final int RETRIES_MAX = 4;
 
     private IdleMemory() {}
 
@@ -81,6 +82,12 @@ final class IdleMemory {
             Memory before = Memory.of(processes.get());
             idlers.addAll(opening.open(count));
             Memory after = Memory.of(processes.get());
+            // Memory that shrinks still held leftovers of earlier work, and was no baseline.
+            for (int again = 0; again < RETRIES_MAX && after.since(before) < 0; again++) {
+                before = after;
+                idlers.addAll(opening.open(count));
+                after = Memory.of(processes.get());
+            }
             return new Each((double) after.since(before) / count, (double) (after.live - before.live) / count);
         } finally {
             for (RawImap client : idlers) {

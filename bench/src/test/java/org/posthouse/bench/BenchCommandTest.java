@@ -33,7 +33,7 @@ class BenchCommandTest {
                 "front-end",
                 "--alone",
                 "--idle",
-                "4",
+                "16",
                 "--seconds",
                 "1",
                 "--rounds",
@@ -46,7 +46,7 @@ class BenchCommandTest {
         assertThat(printed.toString())
                 .containsPattern("(?m)^  noop +1 +us +[\\d.]+$")
                 .containsPattern("(?m)^  fetch body\\[], 1 MB +1 +ms +[\\d.]+$")
-                .containsPattern("(?m)^  1,000 in idle +8 +MiB +[\\d.]+$");
+                .containsPattern("(?m)^  1,000 in idle +32 +MiB +[\\d.]+$");
     }
 
     @Test
