@@ -88,11 +88,13 @@ class MailFlowTest {
             rotation(provider, names);
             migration(old);
             partner();
+            var noBackup = new MailCheck(MailCheck.Topic.BACKUP, "cluster", Rule.Outcome.BROKEN, "it has no backup");
             assertThat(control.facts(
                                     List.of(NodeTest.MACHINE, NodeTest.MAIL, NodeTest.CERTIFICATES), List.of(), _ -> {})
                             .mail()
                             .orElseThrow())
-                    .filteredOn(check -> check.topic() != MailCheck.Topic.BACKUP)
+                    .containsOnlyOnce(noBackup)
+                    .filteredOn(check -> !check.equals(noBackup))
                     .hasSize(5) // three of the front end, two of the virtual server
                     .allMatch(check -> check.topic() == MailCheck.Topic.RELAY && check.outcome() == Rule.Outcome.KEPT);
             assertThat(control.image().toString()).doesNotContain(PASSWORD);

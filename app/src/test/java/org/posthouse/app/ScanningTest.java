@@ -152,9 +152,9 @@ class ScanningTest {
         assertThat(control.facts(List.of(NodeTest.MACHINE, NodeTest.SCANNING), List.of(), _ -> {})
                         .mail()
                         .orElseThrow())
-                .filteredOn(check -> check.topic() != MailCheck.Topic.BACKUP && check.outcome() == Rule.Outcome.BROKEN)
-                .extracting(MailCheck::subject)
-                .containsOnly("vs2", "rule ann", "vs1/blind on n1");
+                .filteredOn(check -> check.outcome() == Rule.Outcome.BROKEN)
+                .extracting(check -> check.topic() == MailCheck.Topic.BACKUP ? check.text() : check.subject())
+                .containsOnly("vs2", "rule ann", "vs1/blind on n1", "it has no backup");
 
         type("resource delete vs1/blind").done();
         assertThat(send(OWNER, "fine", ANN)).isEqualTo(250);
