@@ -4,7 +4,7 @@
 @param String columns
 @param gg.jte.Content rows
 @template.layout(frame = frame, title = "People", lead = "Everybody who has a mailbox.", actions = @`
-  @if(frame.offers("user export"))<a class="button quiet" href="/people/export" download>Export</a>@endif
+  @if(frame.offers("user export"))<a class="button quiet" href="/people/export">Export</a>@endif
   @if(frame.offers("user import"))<a class="button quiet" href="/people/import">Import…</a>@endif
   @if(frame.offers("user add"))<a class="button" href="/people/add">Add a user…</a>@endif
 `, body = @`

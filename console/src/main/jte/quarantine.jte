@@ -45,7 +45,7 @@
       @if(!messages.isEmpty())
         <p class="pager muted">
           @if(messages.size() == MailPages.MESSAGES_MAX)These are the newest ${messages.size()}. Search to see others; an export has up to ${Text.number(MailPages.EXPORTED_MAX)}.@endif
-          <a href="/quarantine/export?${frame.query()}" download>Export as CSV</a>
+          <a href="/quarantine/export?${frame.query()}">Export as CSV</a>
         </p>
       @endif
     </div>
