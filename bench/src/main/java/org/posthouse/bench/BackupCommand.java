@@ -107,7 +107,7 @@ final class BackupCommand implements Callable<Integer> {
 
     private void posthouse(Path folder, PrintWriter out) throws IOException {
         var layout = new SampleCluster.Layout(
-                nodes, 1, 0, USERS.size(), Map.of("POSTHOUSE_NODE_JAVA_OPTS", BenchCommand.OPTIMISED));
+                nodes, 1, 0, USERS.size(), Map.of("POSTHOUSE_NODE_JAVA_OPTS", BenchCommand.FULL_SIZE));
         Path backup = folder.resolve("backup");
         String key = "--key-file=" + folder.resolve("key");
         long stored;

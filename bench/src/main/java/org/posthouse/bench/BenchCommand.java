@@ -43,6 +43,9 @@ public final class BenchCommand implements Callable<Integer> {
     /// A sample cluster compiles without optimisation, to start fast; a node on a machine of its own does not.
     static final String OPTIMISED = "-XX:TieredStopAtLevel=4";
 
+    /// For work in bulk also the heap that a node has on a machine of 8 GB.
+    static final String FULL_SIZE = OPTIMISED + " -Xms128m -Xmx2g";
+
     private static final int WARM_UP_CONNECTIONS = 32;
 
     /// What can be left out.

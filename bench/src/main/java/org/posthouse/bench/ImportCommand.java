@@ -113,7 +113,7 @@ final class ImportCommand implements Callable<Integer> {
                 SampleCluster cluster = SampleCluster.start(
                         Files.createTempDirectory(parent, "posthouse-bench"),
                         new SampleCluster.Layout(
-                                nodes, 1, 1, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", BenchCommand.OPTIMISED)))) {
+                                nodes, 1, 1, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", BenchCommand.FULL_SIZE)))) {
             if (!fullText) {
                 cluster.command("resource", "offline", "vs1/imap");
                 cluster.command("resource", "prop", "vs1/imap", "full-text=off");

@@ -47,6 +47,9 @@ import org.posthouse.mailstore.Action.Welcome;
 /// tells a repeat from another command. The second is what the owner added and a repeat through another owner
 /// may have otherwise: the date where the client gave none, the id of a staged body, and the bytes themselves.
 final class ActionCodec {
+    /// Room for the length and date beside a body.
+    private static final int FRAME_BYTES = 32;
+
     private static final int DELIVER = 1;
     private static final int APPEND = 2;
     private static final int STORE = 3;
@@ -91,7 +94,12 @@ final class ActionCodec {
     private ActionCodec() {}
 
     /// The two parts.
-    record Encoded(byte[] asked, byte[] rest) {}
+    record Encoded(byte[] asked, ByteWriter rest) {
+        /// Both behind what is written, with one copy of the bodies.
+        byte[] behind(ByteWriter head) {
+            return head.blob(asked).doneWith(rest);
+        }
+    }
 
     static Encoded encode(Action<?> action) {
         ByteWriter asked = new ByteWriter();
@@ -161,7 +169,7 @@ final class ActionCodec {
             case HandOver over -> handOver(over, asked.octet(HAND_OVER));
             case Forget forget -> uuid(asked.octet(FORGET), forget.session());
         }
-        return new Encoded(asked.done(), rest.done());
+        return new Encoded(asked.done(), rest);
     }
 
     private static void dropUrlKeys(DropUrlKeys drop, ByteWriter asked) {
@@ -324,14 +332,15 @@ final class ActionCodec {
             case Enqueue enqueue -> inlineBytes(enqueue.local().body());
             case Append append -> bodyBytes(append);
             case Replace replace -> bodyBytes(replace.with());
-            case Action.Import batch -> ImportActions.bodyBytes(batch);
+            case Action.Import batch ->
+                ImportActions.bodyBytes(batch) + FRAME_BYTES * batch.messages().size();
             default -> 0;
         };
     }
 
     private static int bodyBytes(Append append) {
         return append.messages().stream()
-                .mapToInt(message -> inlineBytes(message.body()))
+                .mapToInt(message -> inlineBytes(message.body()) + FRAME_BYTES)
                 .sum();
     }
 

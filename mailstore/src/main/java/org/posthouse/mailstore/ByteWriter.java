@@ -92,6 +92,12 @@ final class ByteWriter {
         return length;
     }
 
+    byte[] doneWith(ByteWriter tail) {
+        byte[] all = Arrays.copyOf(bytes, length + tail.length);
+        System.arraycopy(tail.bytes, 0, all, length, tail.length);
+        return all;
+    }
+
     byte[] done() {
         return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }

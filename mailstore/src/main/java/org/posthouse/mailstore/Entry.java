@@ -80,7 +80,7 @@ sealed interface Entry {
     /// The bytes of an action's entry.
     static byte[] encodeAct(long timeMillis, Epoch epoch, CommandId command, Action<?> action) {
         ActionCodec.Encoded encoded = ActionCodec.encode(action);
-        int capacity = 96 + encoded.asked().length + encoded.rest().length;
+        int capacity = 96 + encoded.asked().length;
         ByteWriter out = epoch(begin(capacity, 4, timeMillis), epoch);
         boolean recorded = !command.session().equals(CommandId.NONE.session());
         out.flag(recorded);
@@ -89,7 +89,7 @@ sealed interface Entry {
             out.fixed64(command.session().getLeastSignificantBits());
             out.number(command.number()).number(command.forwarded());
         }
-        return out.blob(encoded.asked()).raw(encoded.rest()).done();
+        return encoded.behind(out);
     }
 
     /// The bytes of an entry of another kind.

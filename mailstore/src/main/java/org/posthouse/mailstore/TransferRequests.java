@@ -52,8 +52,7 @@ public final class TransferRequests {
             switch (in.octet()) {
                 case EXECUTE -> {
                     var id = new CommandId(new UUID(in.fixed64(), in.fixed64()), in.number(), in.number());
-                    Object result = store.execute(id, ActionCodec.decode(in.blob(), in), COMMIT_WITHIN);
-                    return out.blob(Answer.result(result)).done();
+                    return execute(store, id, ActionCodec.decode(in.blob(), in));
                 }
                 case FOLDERS -> folders(store, in.text(), in.number(), out);
                 case SUBSCRIPTIONS ->
@@ -71,6 +70,17 @@ public final class TransferRequests {
             }
             store.confirm(epoch);
             return out.done();
+        } catch (StoreException e) {
+            return refusal(e);
+        }
+    }
+
+    static byte[] execute(MailStore store, CommandId id, Action<?> action) {
+        try {
+            return new ByteWriter()
+                    .flag(true)
+                    .blob(Answer.result(store.execute(id, action, COMMIT_WITHIN)))
+                    .done();
         } catch (StoreException e) {
             return refusal(e);
         }

@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.posthouse.mail.Flags;
 
 /// One user's mail at its owner, in bulk, for import, export and restore. Requests are repeated through a failover, and
@@ -36,6 +37,38 @@ public final class UserMail {
     public interface Owner {
         /// @param again whether the last try failed, so that the owner may be another by now
         byte[] call(byte[] request, boolean again) throws IOException;
+
+        /// The same for an action, which an owner in this process takes as it is.
+        default byte[] execute(CommandId id, Action<?> action, boolean again) throws IOException {
+            ByteWriter request = request(TransferRequests.EXECUTE)
+                    .fixed64(id.session().getMostSignificantBits())
+                    .fixed64(id.session().getLeastSignificantBits());
+            return call(
+                    ActionCodec.encode(action)
+                            .behind(request.number(id.number()).number(id.forwarded())),
+                    again);
+        }
+    }
+
+    /// An owner in this process, which refuses once the work is no longer `wanted`.
+    public record Local(MailStore store, BooleanSupplier wanted) implements Owner {
+        @Override
+        public byte[] call(byte[] request, boolean again) {
+            return wanted.getAsBoolean() ? TransferRequests.answer(store, request) : stopped();
+        }
+
+        @Override
+        public byte[] execute(CommandId id, Action<?> action, boolean again) {
+            return wanted.getAsBoolean() ? TransferRequests.execute(store, id, action) : stopped();
+        }
+
+        private static byte[] stopped() {
+            return TransferRequests.refusal(new StoreException(StoreException.Kind.REFUSED, "it was stopped"));
+        }
+    }
+
+    private interface Attempt {
+        byte[] make(boolean again) throws IOException;
     }
 
     /// A mailbox and its counts.
@@ -71,8 +104,7 @@ public final class UserMail {
 
     /// In a store of this process that knows users by their addresses.
     public static UserMail local(MailStore store, String user) {
-        return new UserMail(
-                (request, _) -> TransferRequests.answer(store, request), user, user, Duration.ofSeconds(30));
+        return new UserMail(new Local(store, () -> true), user, user, Duration.ofSeconds(30));
     }
 
     /// As actions name the user.
@@ -192,12 +224,8 @@ public final class UserMail {
     public <R> R execute(Action<R> action) throws IOException {
         CommandId last = Objects.requireNonNullElseGet(idle.poll(), () -> new CommandId(UUID.randomUUID(), 0, 0));
         CommandId id = new CommandId(last.session(), last.number() + 1, last.number());
-        ActionCodec.Encoded encoded = ActionCodec.encode(action);
-        ByteWriter request = request(TransferRequests.EXECUTE);
-        request.fixed64(id.session().getMostSignificantBits())
-                .fixed64(id.session().getLeastSignificantBits());
-        request.number(id.number()).number(id.forwarded()).blob(encoded.asked()).raw(encoded.rest());
-        R result = (R) Answer.decode(ask(request).blob());
+        R result = (R)
+                Answer.decode(repeat(again -> owner.execute(id, action, again)).blob());
         idle.add(id);
         return result;
     }
@@ -208,11 +236,15 @@ public final class UserMail {
 
     ByteReader ask(ByteWriter written) throws IOException {
         byte[] request = written.done();
+        return repeat(again -> owner.call(request, again));
+    }
+
+    private ByteReader repeat(Attempt attempt) throws IOException {
         long begun = System.nanoTime();
         for (boolean again = false; true; again = true) {
             Exception failure;
             try {
-                ByteReader in = new ByteReader(owner.call(request, again));
+                ByteReader in = new ByteReader(attempt.make(again));
                 if (in.flag()) {
                     return in;
                 }

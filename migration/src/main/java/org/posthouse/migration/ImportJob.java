@@ -14,7 +14,6 @@ import org.posthouse.directory.ProviderTls;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.TransferRequests;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.ImportAccount.Stage;
 import org.posthouse.migration.ImportReport.State;
@@ -55,12 +54,7 @@ final class ImportJob {
         this.store = store;
         this.epoch = store.enter();
         this.mail = new UserMail(
-                (request, _) -> wanted()
-                        ? TransferRequests.answer(store, request)
-                        : TransferRequests.refusal(new StoreException(StoreException.Kind.REFUSED, "it was stopped")),
-                user.address(),
-                user.storedAs(),
-                Duration.ofMinutes(2));
+                new UserMail.Local(store, this::wanted), user.address(), user.storedAs(), Duration.ofMinutes(2));
         this.sync = new AccountSync(server, account.login(), mail, progress, this::pause);
     }
 
