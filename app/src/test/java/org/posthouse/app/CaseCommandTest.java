@@ -47,7 +47,7 @@ class CaseCommandTest {
 
     private int posthouse(String... arguments) {
         said = new StringWriter();
-        CommandLine line = Main.commandLine();
+        CommandLine line = Main.commandLineFor(arguments[0]);
         line.setOut(new PrintWriter(said, true));
         line.setErr(new PrintWriter(said, true));
         return line.execute(arguments);

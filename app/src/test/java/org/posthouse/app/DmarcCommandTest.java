@@ -20,7 +20,7 @@ class DmarcCommandTest {
     private final StringWriter err = new StringWriter();
 
     private int posthouse(String... arguments) {
-        return Main.commandLine()
+        return Main.commandLineFor("dmarc")
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

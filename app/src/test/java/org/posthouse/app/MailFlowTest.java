@@ -61,7 +61,7 @@ class MailFlowTest {
         PrintWriter out = new PrintWriter(said, true);
         String[] words = Stream.concat(Stream.of(typed.split(" ")), Stream.of("--dir=" + cluster.dir()))
                 .toArray(String[]::new);
-        assertThat(Main.commandLine().setOut(out).setErr(out).execute(words))
+        assertThat(Main.commandLineFor(words[0]).setOut(out).setErr(out).execute(words))
                 .as(said.toString())
                 .isEqualTo(status);
         return said.toString();

@@ -14,7 +14,7 @@ import picocli.CommandLine;
 class MainTest {
     private static String output(String... arguments) {
         StringWriter printed = new StringWriter();
-        CommandLine line = Main.commandLine();
+        CommandLine line = Main.commandLineFor(arguments[0]);
         line.setOut(new PrintWriter(printed));
         line.setErr(new PrintWriter(printed));
         assertThat(line.execute(arguments)).as(printed.toString()).isZero();

@@ -37,7 +37,7 @@ class OutgoingMailTest {
 
     private String posthouse(String... arguments) {
         StringWriter said = new StringWriter();
-        CommandLine line = Main.commandLine();
+        CommandLine line = Main.commandLineFor(arguments[0]);
         line.setOut(new PrintWriter(said, true));
         line.setErr(new PrintWriter(said, true));
         assertThat(line.execute(arguments)).as(said.toString()).isZero();

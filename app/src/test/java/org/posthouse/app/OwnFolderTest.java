@@ -27,7 +27,7 @@ class OwnFolderTest {
 
     private static void posthouse(String... arguments) {
         StringWriter said = new StringWriter();
-        CommandLine line = Main.commandLine();
+        CommandLine line = Main.commandLineFor(arguments[0]);
         line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
         assertThat(line.execute(arguments)).as(said.toString()).isZero();
     }

@@ -23,7 +23,7 @@ class ServerCommandTest {
     private final StringWriter said = new StringWriter();
 
     private int posthouse(String... arguments) {
-        CommandLine line = Main.commandLine();
+        CommandLine line = Main.commandLineFor(arguments[0]);
         line.setOut(new PrintWriter(said, true));
         line.setErr(new PrintWriter(said, true));
         return line.execute(arguments);

@@ -8,7 +8,6 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -80,8 +79,7 @@ public final class PasswordVerifier {
         byte[] keyBytes = new byte[32];
         random.nextBytes(keyBytes);
         this.key = new SecretKeySpec(keyBytes, "HmacSHA256");
-        this.decoy =
-                StoredPassword.of(HexFormat.of().formatHex(keyBytes), new byte[16], ScramCredential.saltOf("", ""));
+        this.decoy = new StoredPassword("", Optional.of(ScramCredential.ofNobody()));
     }
 
     /// Whether a password, after SASLprep, is the one that is stored.

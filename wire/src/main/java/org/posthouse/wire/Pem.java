@@ -32,9 +32,9 @@ public final class Pem {
 
     private Pem() {}
 
-    /// A store in memory, with nothing in it.
+    /// A store in memory, with nothing in it. PKCS #12 would stretch the empty password at every start.
     public static KeyStore emptyStore() throws GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+        KeyStore store = KeyStore.getInstance("JKS");
         try {
             store.load(null, null);
         } catch (IOException e) {
