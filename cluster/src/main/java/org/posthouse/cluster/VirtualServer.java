@@ -217,9 +217,12 @@ public record VirtualServer(
     }
 
     private Optional<Resource> storage() {
-        return resources.values().stream()
-                .filter(resource -> resource.type().equals(ResourceTypeFacts.STORAGE_GROUP.name()))
-                .findFirst();
+        for (Resource resource : resources.values()) { // Planners ask all the time.
+            if (resource.type().equals(ResourceTypeFacts.STORAGE_GROUP.name())) {
+                return Optional.of(resource);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Whether its storage group was formed: from then on an empty folder votes in nothing.

@@ -41,7 +41,7 @@ enum Invariants {
                         .map(group -> cluster.image.virtualServers().get(group.name))
                         .toList();
                 assertThat(open.isEmpty() || Room.among(open, open.getFirst()))
-                        .as("room on " + node.name + " for all of " + open)
+                        .as(() -> "room on " + node.name + " for all of " + open)
                         .isTrue();
             }
         }
@@ -68,7 +68,7 @@ enum Invariants {
         @Override
         void check(ModelCluster cluster, ClusterImage before) {
             assertThat(cluster.image.clusterGroup().voters().size())
-                    .as("votes of " + cluster.image.clusterGroup())
+                    .as(() -> "votes of " + cluster.image.clusterGroup())
                     .isOdd()
                     .isGreaterThanOrEqualTo(3);
         }
