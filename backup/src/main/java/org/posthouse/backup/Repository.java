@@ -17,9 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /// The objects of a backup in their storage: compressed, then encrypted. All but packs of mail are stored twice, since
 /// much depends on each.
@@ -140,7 +138,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
         Path sealed = temporary();
         try {
             try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(sealed), BUFFER_BYTES);
-                    OutputStream out = new FastGzip(key.encrypting(file))) {
+                    OutputStream out = new MailGzip(key.encrypting(file))) {
                 Files.copy(plain, out);
             }
             String sha256 = Sha256.of(sealed);
@@ -207,12 +205,5 @@ record Repository(Storage storage, BackupKey key, Path work) {
 
     Path temporary() throws IOException {
         return Files.createTempFile(work, "", "");
-    }
-
-    private static final class FastGzip extends GZIPOutputStream {
-        FastGzip(OutputStream out) throws IOException {
-            super(out, BUFFER_BYTES);
-            def.setLevel(Deflater.BEST_SPEED);
-        }
     }
 }
