@@ -11,6 +11,7 @@ class ProgressTest {
     void longCommandsSayHowFarTheyAre() throws IOException {
         ImapAccess access = ImapAccess.DEFAULT.progressNotice(Duration.ZERO);
         try (TestServer server = new TestServer(access, Listener.Limits.DEFAULT)) {
+            server.fullText().close(); // What it has indexed by then would not be looked through.
             Transcripts.play(Transcripts.FOLDER.resolve("limited/inprogress.txt"), server);
         }
     }
