@@ -16,6 +16,7 @@ import org.posthouse.mailstore.TransferRequests;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.wire.Link;
 import org.posthouse.wire.LinkService;
+import org.posthouse.wire.LinkServices;
 import org.posthouse.wire.Opening;
 
 /// Carries [UserMail]'s requests over links to the owner, for nodes and full operators: a call with the fields
@@ -30,7 +31,8 @@ record TransferService(NodeAgent agent) implements LinkService {
         if (agent.image().version() < Long.parseLong(head.field("version"))) {
             var _ = agent.linearizableImage(ANSWER_WITHIN); // The user may have been added this moment.
         }
-        return answer(head.field("virtual-server"), request);
+        String server = head.field("virtual-server"); // Operators know a renamed one by its new name.
+        return answer(LinkServices.nodes(from.peer()) ? server : agent.image().storageGroup(server), request);
     }
 
     /// Answers if this node is the owner.

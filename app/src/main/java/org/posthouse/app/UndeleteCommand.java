@@ -55,7 +55,7 @@ final class UndeleteCommand extends OperatorCommand {
             if (user.startsWith("shared:")) {
                 control.requireAccount("Shared/"); // in no domain
                 String server = ClusterControl.virtualServer(control.status(), user.split(":", 2)[1])
-                        .path("storage")
+                        .path("name")
                         .asText();
                 return new Account(new DeletedMail(TransferService.of(control, server, Mailbox.SHARED)), 0);
             }

@@ -58,6 +58,7 @@ class ImportFilesTest {
         Typed.noteProcess(cluster);
         control = ClusterControl.open(cluster);
         control.awaitReport(Wait.PATIENCE);
+        run("group rename vs1 main").done();
         Files.writeString(
                 folder.resolve("users"), "ann:x\nbob:x\nmaildir:x\nmbox:x\nzip:x\nmdbox:x\nold:" + UserImportTest.SSHA);
         assertThat(run("user import ~/users --dry-run").done()).contains("7 to add");
