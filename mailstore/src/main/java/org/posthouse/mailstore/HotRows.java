@@ -46,10 +46,7 @@ final class HotRows {
 
     byte[] get(Key key, Index index) {
         if (!hot(key)) {
-            return switch (key.bytes[0]) {
-                case Keys.MEMO, Keys.SESSION, Keys.DELIVERY -> index.probe(key.bytes);
-                default -> index.get(key.bytes);
-            };
+            return index.get(key.bytes);
         }
         byte[] value = rows.get(key);
         if (value == null) {

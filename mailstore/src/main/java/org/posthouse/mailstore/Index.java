@@ -123,11 +123,6 @@ final class Index implements AutoCloseable {
         }
     }
 
-    /// The same for a row that is often absent: RocksDB's binding reports that by a C++ exception, which is slow.
-    byte[] probe(byte[] key) {
-        return db.keyMayExist(key, null) ? get(key) : null;
-    }
-
     /// Several rows, in the order of their keys; null where there is none.
     ///
     /// @param numbers that the keys differ by: where these lie close together a walk takes a fraction of the time
