@@ -194,6 +194,13 @@ class ImportFilesTest {
         logIn(address, "grün");
     }
 
+    @Test
+    void undeleteKnowsARenamedServerByItsNewName() {
+        run("undelete list ann").done();
+        run("undelete list shared:main").done();
+        assertThat(run("undelete list shared:vs1").refusal()).contains("main");
+    }
+
     private ImapClient connect() throws IOException {
         return ImapClient.connect(new InetSocketAddress("127.0.0.11", base + 143), Wait.PATIENCE);
     }

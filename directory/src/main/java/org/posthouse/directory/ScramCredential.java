@@ -114,13 +114,13 @@ public record ScramCredential(ScramSalt salt, String storedKey, String serverKey
                 : Optional.empty();
     }
 
-    /// Leaves out the keys.
     /// Costs as much to check as a real one, and fits no password.
     static ScramCredential ofNobody() {
         String key = base64(new byte[KEY_BITS / Byte.SIZE]);
         return new ScramCredential(saltOf("", ""), key, key);
     }
 
+    /// Leaves out the keys.
     @Override
     public String toString() {
         return "ScramCredential[" + salt + "]";
