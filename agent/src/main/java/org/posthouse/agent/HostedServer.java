@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Coverage;
@@ -73,6 +74,7 @@ final class HostedServer implements AutoCloseable {
     /// @param warrant who says what may be online here that must never be online twice
     /// @param bodies where other replicas' bodies come from
     /// @param names of users in the mail store
+    /// @param storeLevel that every node can apply by
     /// @param halt ends this process
     record Surroundings(
             String node,
@@ -87,6 +89,7 @@ final class HostedServer implements AutoCloseable {
             Warrant warrant,
             BodyRepairs.Source bodies,
             StoreNames names,
+            IntSupplier storeLevel,
             NodeSettings.Halt halt) {}
 
     /// A replica in use.
@@ -369,7 +372,7 @@ final class HostedServer implements AutoCloseable {
         });
         failed = false;
         GroupMember member = beginning.begin(group, new Listener(Optional.of(gate)));
-        StoreService service = new StoreService(group, member, System::currentTimeMillis);
+        StoreService service = new StoreService(group, member, System::currentTimeMillis, around.storeLevel());
         hosting = new Hosting(incarnation, member, Optional.of(new Mail(group, service)));
         store.behind(service);
         upkeep.behind(new Housekeeping(service));
@@ -464,13 +467,11 @@ final class HostedServer implements AutoCloseable {
                 });
     }
 
-    /// To the level of the store that goes with a feature level (HACKING.md, "What is stored").
-    private void raise(StoreService mail, int featureLevel) {
-        var unused = mail.raise(featureLevel >= 12 ? 5 : featureLevel >= 10 ? 4 : 3)
-                .exceptionally(failure -> {
-                    LOG.debug("{}: tried again: {}", name, failure.getMessage());
-                    return null;
-                });
+    private void raise(StoreService mail) {
+        var unused = mail.raise(around.storeLevel().getAsInt()).exceptionally(failure -> {
+            LOG.debug("{}: tried again: {}", name, failure.getMessage());
+            return null;
+        });
     }
 
     /// Marks that an `Open` is about to be proposed: its room is taken from now on.
@@ -494,13 +495,8 @@ final class HostedServer implements AutoCloseable {
     }
 
     /// Lets due housekeeping be done, and the services be looked after; returns at once.
-    ///
-    /// @param featureLevel of the image
-    void tick(int featureLevel, Retention retention) {
-        Hosting now = hosting;
-        if (featureLevel >= ClusterImage.MAIL_RULES_LEVEL && now != null) {
-            now.mail().ifPresent(mail -> raise(mail.store(), featureLevel));
-        }
+    void tick(Retention retention) {
+        owned().ifPresent(this::raise);
         services.tick();
         if (!failed) {
             upkeep.tick(retention);

@@ -283,6 +283,7 @@ public final class NodeAgent implements AutoCloseable {
                 new StoreNames(
                         () -> parts.cluster.replica().image().directory(),
                         () -> parts.cluster.linearizable(NEWEST_IMAGE_WITHIN).directory()),
+                () -> StoreLevels.of(image()),
                 settings.halt());
         status = new StatusGatherer(parts);
         tests = new NodeTests(parts, routes);
@@ -351,7 +352,7 @@ public final class NodeAgent implements AutoCloseable {
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
                     parts.servers().forEach(hosted -> {
-                        hosted.tick(image().featureLevel(), Retentions.of(image(), parts.pulse.facts(), hosted.name()));
+                        hosted.tick(Retentions.of(image(), parts.pulse.facts(), hosted.name()));
                         hosted.cover(image(), parts.pulse().peers());
                     });
                     removed.tick(image());

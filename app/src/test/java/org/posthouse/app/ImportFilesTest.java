@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.mail.Flags;
-import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.Action.Stamp;
 import org.posthouse.mailstore.FolderWriter;
@@ -63,8 +61,6 @@ class ImportFilesTest {
                 folder.resolve("users"), "ann:x\nbob:x\nmaildir:x\nmbox:x\nzip:x\nmdbox:x\nold:" + UserImportTest.SSHA);
         assertThat(run("user import ~/users --dry-run").done()).contains("7 to add");
         assertThat(run("user import ~/users").done()).contains("7 added");
-        // Retried until the new store's level is raised. A user who comes before that gets no Drafts or Sent.
-        mail("ann").execute(new Action.Remember("test", new TreeMap<>()));
         for (String name : List.of(
                 "INBOX",
                 "INBOX/new",

@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class StoreService implements MailStore {
     private final ReplicatedLog log;
     private final Gate gate;
     private final LongSupplier wallMillis;
+    private final IntSupplier commonLevel;
     private final Reads reads;
     private final Confirmations confirmations;
     private final Summaries summaries;
@@ -45,8 +47,15 @@ public final class StoreService implements MailStore {
     private final Semaphore stages = new Semaphore(STAGES_IN_FLIGHT_MAX, true);
     private final ReentrantLock[] sessions = new ReentrantLock[SESSION_STRIPES];
 
+    /// One that stays at its level until it is told to [#raise(int)] it.
+    StoreService(StorageGroup group, ReplicatedLog log, LongSupplier wallMillis) {
+        this(group, log, wallMillis, () -> 1);
+    }
+
     /// @param wallMillis the clock that entries carry, Unix time
-    public StoreService(StorageGroup group, ReplicatedLog log, LongSupplier wallMillis) {
+    /// @param commonLevel the highest level that every node can apply by (HACKING.md, "What is stored")
+    public StoreService(StorageGroup group, ReplicatedLog log, LongSupplier wallMillis, IntSupplier commonLevel) {
+        this.commonLevel = commonLevel;
         this.group = group;
         this.log = log;
         this.gate = group.gate();
@@ -111,6 +120,14 @@ public final class StoreService implements MailStore {
                 .thenAccept(Answer::decode);
     }
 
+    /// No action goes by older rules than it must: a new store starts at level 1, and may get mail at once.
+    private void raiseFirst(Epoch epoch, long endNanos) {
+        int level = commonLevel.getAsInt();
+        if (group.level() < level) {
+            Object _ = propose(Entry.encode(new Entry.Raise(wallMillis.getAsLong(), epoch, level)), endNanos);
+        }
+    }
+
     /// The latch.
     public Gate gate() {
         return gate;
@@ -169,7 +186,7 @@ public final class StoreService implements MailStore {
     /// exception, so that every mailbox shown has an id and a UIDVALIDITY that stay.
     private void welcome(String user) {
         if (!reads.knows(user) && !user.equals(Mailbox.SHARED)) {
-            SortedMap<String, String> uses = group.level() < Meta.LEVEL_OF_KEYWORDS
+            SortedMap<String, String> uses = Math.max(group.level(), commonLevel.getAsInt()) < Meta.LEVEL_OF_KEYWORDS
                     ? Collections.emptySortedMap()
                     : group.settings().uses();
             execute(CommandId.NONE, new Action.Welcome(user, uses), CONFIRM_TIMEOUT);
@@ -333,6 +350,7 @@ public final class StoreService implements MailStore {
         Epoch epoch = gate.require();
         long endNanos = System.nanoTime() + deadline.toNanos();
         refuseIfFull(action);
+        raiseFirst(epoch, endNanos);
         if ((action instanceof Action.Note && group.level() < Meta.LEVEL_OF_NOTES)
                 || (action instanceof Action.Remember && group.level() < Meta.LEVEL_OF_MEMOS)
                 || (action instanceof Action.Undelete && group.level() < Meta.LEVEL_OF_UNDELETE)

@@ -120,8 +120,7 @@ class KeywordsTest {
     }
 
     /// While a node of the first release may have a replica, actions do what they did there, and the index is written
-    /// as
-    /// it was.
+    /// as it was.
     @Test
     void rulesChangeWhenTheOwnerSaysSo() {
         Path former = folder.resolve("former");
@@ -149,6 +148,22 @@ class KeywordsTest {
             assertThat(store.takesKeywords(mailbox)).isTrue();
             execute(store, adding(mailbox, keywords("m", 192)), "");
             execute(store, new Action.Create(StoreFixture.USER, "50% off", ""), "");
+        }
+    }
+
+    @Test
+    void theFirstMailOfANewStoreGoesByTheRulesThatAllNodesKnow() {
+        StoreSettings settings = StoreSettings.defaults().withUses(Map.of("Sent", "\\Sent"));
+        try (StorageGroup group =
+                new StorageGroup(folder.resolve("new"), StoreFixture.MEMORY, settings, new Gate("n1.1"))) {
+            StoreService store = new StoreService(group, new LocalLog(group), System::currentTimeMillis, () -> 4);
+            group.gate().leaderReady(1);
+            store.proposeOpen(1).join();
+            store.execute(CommandId.NONE, StoreFixture.delivery("d", "one", "INBOX"), StoreFixture.SOON);
+            assertThat(store.mailboxes(StoreFixture.USER))
+                    .extracting(Mailbox::name)
+                    .containsExactly("INBOX", "Sent");
+            assertThat(group.level()).isEqualTo(4);
         }
     }
 

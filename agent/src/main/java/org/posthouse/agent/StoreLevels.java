@@ -1,0 +1,20 @@
+package org.posthouse.agent;
+
+import org.posthouse.cluster.ClusterImage;
+
+/// Which level of the store goes with which feature level (HACKING.md, "What is stored").
+final class StoreLevels {
+    private StoreLevels() {}
+
+    /// The highest that every node of a cluster can apply by.
+    static int of(ClusterImage image) {
+        int features = image.created() ? image.featureLevel() : 1;
+        if (features >= 12) {
+            return 5;
+        }
+        if (features >= 10) {
+            return 4;
+        }
+        return features >= ClusterImage.MAIL_RULES_LEVEL ? 3 : 1;
+    }
+}
