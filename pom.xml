@@ -83,6 +83,7 @@
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.10.1</axe.version>
     <error-prone.version>2.45.0</error-prone.version>
+    <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <test.heap>-Xmx1g</test.heap>
     <!-- The first compiler alone halves the CPU time of tests, but for those that compute for a minute. -->
@@ -205,12 +206,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- MissingSummary: `///` comments are Markdown. The others ask for a style that ours is not. -->
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:UnnecessaryParentheses:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:ArrayRecordComponent:OFF</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -265,6 +261,8 @@
             <configuration>
               <fork>true</fork>
               <compilerArgs combine.children="append">
+                <!-- The same checks as in format-check. -->
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:UnnecessaryParentheses:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:ArrayRecordComponent:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -279,6 +277,9 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-Xms512m</arg>
               </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
+              </annotationProcessorPaths>
             </configuration>
           </plugin>
         </plugins>
@@ -290,6 +291,29 @@
       <activation><jdk>[25,)</jdk></activation>
       <build>
         <plugins>
+          <!-- Error Prone is loaded once, with the plugin. From a processor path each compilation would load and warm it anew. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerId>javac-with-errorprone</compilerId>
+              <!-- MissingSummary: `///` comments are Markdown. The others ask for a style that ours is not. -->
+              <compilerArgs combine.children="append">
+                <arg>-XepDisableWarningsInGeneratedCode</arg>
+                <arg>-Xep:MissingSummary:OFF</arg>
+                <arg>-Xep:InvalidBlockTag:OFF</arg>
+                <arg>-Xep:EscapedEntity:OFF</arg>
+                <arg>-Xep:UnnecessaryParentheses:OFF</arg>
+                <arg>-Xep:StringSplitter:OFF</arg>
+                <arg>-Xep:EffectivelyPrivate:OFF</arg>
+                <arg>-Xep:ArrayRecordComponent:OFF</arg>
+              </compilerArgs>
+            </configuration>
+            <dependencies>
+              <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac-errorprone</artifactId><version>${plexus-compiler.version}</version></dependency>
+              <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></dependency>
+            </dependencies>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
