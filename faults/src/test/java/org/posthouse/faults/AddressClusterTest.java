@@ -14,6 +14,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MachineCluster;
@@ -22,6 +25,7 @@ import org.posthouse.testkit.SmtpClient;
 /// A virtual server with an address of its own, on machines in network namespaces: clients that know that address and
 /// no front end reach it wherever it is.
 @Tag("cluster")
+@ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 class AddressClusterTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration EACH = Duration.ofSeconds(10);

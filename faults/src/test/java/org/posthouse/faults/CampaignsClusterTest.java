@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.SampleCluster;
 import org.posthouse.testkit.Wait;
@@ -106,6 +107,7 @@ class CampaignsClusterTest {
     /// After those that read all mailboxes, since its mail is in no ledger.
     @Test
     @Order(10)
+    @ResourceLock(ShortForm.INTERFACES)
     void anAdministratorWorksInTheConsoleWhileANodeDies() throws IOException {
         Optional<String> missing = new ConsoleCampaign().missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());

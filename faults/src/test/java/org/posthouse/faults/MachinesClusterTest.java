@@ -7,12 +7,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.SampleCluster;
 
 /// Campaigns in short form on machines of their own, joined by token: links that are cut and addresses that move are
 /// there only.
 @Tag("cluster")
+@ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 class MachinesClusterTest {
     @BeforeAll
     static void launcherIsThere() {

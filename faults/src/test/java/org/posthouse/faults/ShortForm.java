@@ -12,6 +12,10 @@ import picocli.CommandLine;
 /// Campaigns in short form, some of them on one cluster, which is started when the first asks for it. A campaign's
 /// story goes to a file below `target`; what is said is one line.
 final class ShortForm implements AutoCloseable {
+    /// A lock that tests share while they add network interfaces to the machine, and that a browser needs for itself:
+    /// Chromium aborts its requests at each such change (ERR_NETWORK_CHANGED).
+    static final String INTERFACES = "network interfaces";
+
     private static final Path STORIES = Path.of("target", "campaigns");
 
     private final Start start;
