@@ -33,7 +33,7 @@ public record DeletedRow(
         long id = deletion.mailboxId();
         byte[] mailbox = index.get(Keys.ofMailbox(Keys.MAILBOX, id));
         if (mailbox == null) {
-            return; // A restore has replaced it.
+            return; // An import or a restore has replaced it.
         }
         String folder = MailboxRow.decode(mailbox).name;
         Index.Visitor rows = (key, value) -> {

@@ -54,6 +54,10 @@ record Deletion(String user, long number, long mailboxId, UidSet uids, long weig
         return Keys.queue(Expiry.DELETION, elapsedMillis, number, 0);
     }
 
+    Deletion in(long otherMailboxId) {
+        return new Deletion(user, number, otherMailboxId, uids, weight, seconds, elapsedMillis);
+    }
+
     boolean wholeMailbox() {
         return uids.isEmpty();
     }

@@ -1,6 +1,8 @@
 package org.posthouse.mailstore;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,6 +39,46 @@ final class DeletionActions {
     /// Keeps a mailbox that has lost its name. An empty one too: earlier deletions need its row.
     static void keep(Work work, MailboxRow mailbox) {
         add(work, mailbox, 0, UidSet.EMPTY, weight(mailbox) + ROW_WEIGHT);
+    }
+
+    /// Keeps what was expunged from a mailbox that a restore replaces: some of it is newer than the backup. It moves to
+    /// an empty deleted mailbox of the same name, so that the replaced messages need not stay too. The latest go first,
+    /// up to what one entry can move.
+    static void rescue(Work work, MailboxRow replaced) {
+        if (!work.index.any(Keys.ofMailbox(Keys.GONE, replaced.id))) {
+            return;
+        }
+        List<Deletion> kept = new ArrayList<>();
+        long[] room = {Limits.ACTION_MESSAGES_MAX};
+        Deletion.scan(work.index, replaced.user, Long.MAX_VALUE, deletion -> {
+            if (deletion.mailboxId() == replaced.id) {
+                kept.add(deletion);
+                room[0] -= deletion.uids().count();
+            }
+            return room[0] > 0;
+        });
+        if (kept.isEmpty()) {
+            return;
+        }
+        MailboxRow shell = new MailboxRow();
+        shell.id = work.meta.mailboxNext++;
+        shell.user = replaced.user;
+        shell.name = replaced.name;
+        shell.keywords = replaced.keywords;
+        shell.acl = replaced.acl;
+        shell.dead = true;
+        work.add(shell);
+        for (Deletion deletion : kept) {
+            deletion.uids().stream().forEach(uid -> {
+                byte[] key = Keys.message(Keys.GONE, replaced.id, uid);
+                work.rows.put(Keys.message(Keys.GONE, shell.id, uid), work.rows.get(key));
+                work.rows.delete(key);
+            });
+            work.rows.put(
+                    Deletion.key(deletion.user(), deletion.number()),
+                    deletion.in(shell.id).encode());
+        }
+        keep(work, shell);
     }
 
     private static long weight(MailboxRow mailbox) {

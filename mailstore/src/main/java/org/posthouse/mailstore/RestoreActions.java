@@ -74,6 +74,7 @@ final class RestoreActions {
                     row.savedSeconds());
         });
         folder.uidNext = Math.max(folder.uidNext, old.uidNext);
+        DeletionActions.rescue(work, old);
         ImportActions.discard(work, old);
     }
 

@@ -117,6 +117,22 @@ final class DeletedMailTest {
     }
 
     @Test
+    void aRestoreInPlaceLeavesDeletedMailRecoverable() throws IOException {
+        expunged("INBOX", "newer than the backup", "never wanted back");
+        Action.Appended old = append("INBOX", "replaced");
+        at.run(new Action.Restore(new RestoreStep.Install(
+                at.create("Filled"), "INBOX", "", Acl.NONE, 0, old.mailboxId(), old.uids())));
+        minutes(70);
+        assertThat(listed()).containsExactly("INBOX:newer than the backup", "INBOX:never wanted back");
+        assertThat(bodies()).isEqualTo(2);
+        deleted.restore(new DeletedMail.Filter("", 0, "newer", Set.of()), "", 0);
+        minutes(130);
+        assertThat(rows("INBOX").getFirst().flags().names()).containsExactly("\\Seen", "work");
+        assertThat(bodies()).isEqualTo(1);
+        assertThat(at.group.index().any(new byte[] {Keys.DELETED_TOTAL})).isFalse();
+    }
+
+    @Test
     void onlyWhatUsersDeleteIsKept() throws IOException {
         long inbox = append("INBOX", "moved", "recalled", "popped").mailboxId();
         at.run(new Action.Move(inbox, UidSet.of(1), at.create("Other")));
