@@ -163,6 +163,9 @@ final class DeletionActions {
         MailboxRow from =
                 Optional.ofNullable(work.mailboxOrDead(deletion.mailboxId())).orElseThrow(DeletionActions::gone);
         MailboxRow to = target(work, action.user(), action.into().isEmpty() ? from.name : action.into());
+        if (from.dead && action.into().isEmpty() && to.user.equals(Mailbox.SHARED) && to.uidNext == 1) {
+            share(work, to, from.acl); // Without a list nobody could open it, and its parent's may be wider.
+        }
         long first = to.uidNext;
         long before = weight(to);
         action.uids().stream().forEach(uid -> {
@@ -198,15 +201,26 @@ final class DeletionActions {
     private static MailboxRow target(Work work, String user, String name) {
         MailboxRow mailbox = work.mailbox(user, MailboxNames.forNew(work, name));
         if (mailbox == null) {
+            long firstMade = work.meta.mailboxNext;
             mailbox = work.mailbox(MailboxActions.create(work, new Action.Create(user, name, ""))
                     .mailboxId());
             if (!user.equals(Mailbox.SHARED)) {
                 MailboxActions.subscribe(work, new Action.Subscribe(user, name, true));
-                AccessActions.withdraw(work, mailbox); // It may have been private below a shared parent.
-                mailbox.acl = Acl.NONE;
+                // Each level may have been private below a shared parent, and may get its own mail next.
+                for (long id = firstMade; id <= mailbox.id; id++) {
+                    share(work, work.mailbox(id), Acl.NONE);
+                }
             }
         }
         return mailbox;
+    }
+
+    private static void share(Work work, MailboxRow mailbox, Acl acl) {
+        AccessActions.withdraw(work, mailbox);
+        mailbox.acl = Acl.NONE;
+        acl.entries()
+                .forEach((identifier, rights) -> AccessActions.setAcl(
+                        work, new Action.SetAcl(mailbox.id, identifier, Action.Change.REPLACE, rights)));
     }
 
     private static StoreException gone() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.mail.Flags;
+import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
 
 /// What can be undeleted, how it comes back, and when it goes for good.
@@ -130,6 +132,31 @@ final class DeletedMailTest {
         assertThat(rows("INBOX").getFirst().flags().names()).containsExactly("\\Seen", "work");
         assertThat(bodies()).isEqualTo(1);
         assertThat(at.group.index().any(new byte[] {Keys.DELETED_TOTAL})).isFalse();
+    }
+
+    @Test
+    void privateFoldersBelowAnOpenOneStayPrivate() throws IOException {
+        Rights read = Rights.of("lr");
+        for (String user : List.of(USER, Mailbox.SHARED)) {
+            long team = at.run(new Action.Create(user, "Team", "")).mailboxId();
+            List<String> names = List.of("Team/Pay/2026", "Team/Pay");
+            at.run(new Action.Create(user, names.getFirst(), ""));
+            for (String name : names) {
+                var message = new Action.NewMessage(StoreFixture.inline("a"), Flags.NONE, StoreFixture.stamp(77));
+                long id = at.run(new Action.Append(user, name, List.of(message))).mailboxId();
+                at.run(new Action.SetAcl(id, "boss@example.org", Action.Change.ADD, read));
+                at.run(new Action.Delete(user, name));
+            }
+            at.run(new Action.SetAcl(team, "all@example.org", Action.Change.ADD, read));
+            new DeletedMail(UserMail.local(at.store, user)).restore(ALL, "", 0);
+            for (String name : names) {
+                assertThat(at.store.mailbox(user, name).orElseThrow().acl().entries())
+                        .as(user + " " + name)
+                        .isEqualTo(user.equals(USER) ? Map.of() : Map.of("boss@example.org", read));
+            }
+        }
+        assertThat(at.store.grantedTo("all@example.org")).hasSize(2);
+        assertThat(at.store.grantedTo("boss@example.org")).hasSize(2);
     }
 
     @Test
