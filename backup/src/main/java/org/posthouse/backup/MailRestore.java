@@ -145,6 +145,11 @@ final class MailRestore {
             filling = new Filling();
             id = filling.fill(user, saved, folder);
         }
+        // Clients see the staging folder. A message that they took from it must not replace its original.
+        if (filling.messages > 0 && count(user, id) < filling.messages) {
+            throw new IOException(shown(route.from, folder) + " is not restored: somebody has changed the folder '"
+                    + STAGING + "'; run the restore again");
+        }
         annotate(user, id, folder.metadata(), route);
         SortedMap<String, Rights> acl = new TreeMap<>();
         if (route.below.isEmpty() || route.to.equals(Mailbox.SHARED)) {
@@ -160,6 +165,16 @@ final class MailRestore {
                 old.isEmpty() ? UidSet.EMPTY : alike(live, old.get(), filling.restored.build()))));
         filling.lost.forEach((why, uids) ->
                 report.problem(shown(route.from, folder) + ": UIDs " + uids.build() + " are not restored: " + why));
+    }
+
+    private static long count(UserMail user, long folderId) throws IOException {
+        long count = 0;
+        for (List<UserMail.Message> some = user.messages(folderId, 0);
+                !some.isEmpty();
+                some = user.messages(folderId, some.getLast().uid())) {
+            count += some.size();
+        }
+        return count;
     }
 
     void annotate(UserMail user, long folderId, List<StoreSnapshot.Metadata> entries, Route route) throws IOException {

@@ -51,6 +51,7 @@ final class OneNode implements BackupHost, AutoCloseable {
 
     final Jobs jobs;
     String unreachable = "";
+    Runnable beforeEachRequest = () -> {};
     Instant now = Instant.parse("2026-03-02T12:00:00Z");
     Map<String, String> keys = Map.of("secret-keys", UUID.randomUUID().toString());
 
@@ -217,7 +218,11 @@ final class OneNode implements BackupHost, AutoCloseable {
         if (storedAs.equals(unreachable)) {
             throw new StoreException(StoreException.Kind.NOT_OPEN, "no owner");
         }
-        return UserMail.local(store, storedAs);
+        UserMail.Owner owner = new UserMail.Local(store, () -> {
+            beforeEachRequest.run();
+            return true;
+        });
+        return new UserMail(owner, storedAs, storedAs, Duration.ofSeconds(30));
     }
 
     @Override
