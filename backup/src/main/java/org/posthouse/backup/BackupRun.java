@@ -64,8 +64,7 @@ final class BackupRun implements Closeable {
         Map<String, Point.Server> servers = new TreeMap<>();
         for (var store : stores.entrySet()) {
             String lineage = Point.lineage(cluster.image(), store.getValue().header());
-            Optional<Point.Server> before = parent.map(point -> point.servers().get(store.getKey()))
-                    .filter(server -> server.lineage().equals(lineage));
+            Optional<Point.Server> before = parent.map(point -> point.servers().get(store.getKey()));
             servers.put(
                     store.getKey(), new ServerBackup(this, store.getKey(), store.getValue()).write(lineage, before));
         }

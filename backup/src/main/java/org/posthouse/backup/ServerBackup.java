@@ -35,10 +35,13 @@ final class ServerBackup {
     }
 
     Point.Server write(String lineage, Optional<Point.Server> before) throws IOException {
+        // In another lineage, as after each failover of a shared folder, only checksums tell what is unchanged.
+        boolean continued =
+                before.filter(server -> server.lineage().equals(lineage)).isPresent();
         Map<String, Point.Ref> accounts = new TreeMap<>();
         for (String user : store.users().stream().sorted().toList()) {
-            accounts.put(user, run.use(account(user, before.map(server -> server.accounts()
-                    .get(user)))));
+            Optional<Point.Ref> ref = before.map(server -> server.accounts().get(user));
+            accounts.put(user, run.use(account(user, ref, continued)));
         }
         return new Point.Server(
                 lineage,
@@ -48,7 +51,7 @@ final class ServerBackup {
                 queue());
     }
 
-    private Point.Ref account(String user, Optional<Point.Ref> ref) throws IOException {
+    private Point.Ref account(String user, Optional<Point.Ref> ref, boolean continued) throws IOException {
         Optional<Point.Account> before =
                 ref.isEmpty() ? Optional.empty() : run.reader.tryRead(ref.get(), Point.Account.class);
         Map<String, Point.Listing> changed =
@@ -58,7 +61,7 @@ final class ServerBackup {
         for (StoreSnapshot.Folder folder : mailbox.folders()) {
             for (StoreSnapshot.Page page : folder.pages()) {
                 String key = Point.Account.key(folder, page);
-                if (changed.containsKey(key) && current(changed.get(key), page)) {
+                if (continued && changed.containsKey(key) && current(changed.get(key), page)) {
                     listings.put(key, changed.remove(key));
                 }
             }

@@ -35,6 +35,27 @@ class BackupTest extends WithBackup {
     }
 
     @Test
+    void anotherLineageKeepsOnlyBodiesWithTheSameChecksum() throws IOException {
+        node.append(ANN, "INBOX", "one");
+        node.append(ANN, "INBOX", "two");
+        String first = backUp();
+        try (OneNode other = new OneNode(dir.resolve("other"), ANN)) {
+            other.append(ANN, "INBOX", "one");
+            other.append(ANN, "INBOX", "six");
+            other.now = node.now;
+            other.run(named(new Request.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
+            String second = other.run(new Request.Run()).point();
+            Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+            assertThat(repository.point(second).orElseThrow().packs().keySet())
+                    .filteredOn(name -> name.contains("/mail-"))
+                    .map(backup::resolve)
+                    .containsExactly(pack(first, "mail-1"), pack(second, "mail-1"));
+            other.run(new Request.RestoreFolders(NEWEST, Request.Place.IN_PLACE, ANN, "", "INBOX"));
+            assertThat(other.texts(ANN, "INBOX")).containsExactly("1 one", "2 six");
+        }
+    }
+
+    @Test
     void aSnapshotHoldsItsBodies() throws IOException {
         node.append(ANN, "INBOX", "one");
         long inbox = node.id(ANN, "INBOX");
