@@ -8,6 +8,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Set;
@@ -19,19 +20,29 @@ import org.apache.commons.io.input.BoundedInputStream;
 /// Reads files from packs, each checked before it is handed out. Recent packs stay unpacked on disk, because a folder's
 /// mail is spread over the packs of many runs, which its neighbours need too.
 final class PackReader {
-    private static final long CACHE_BYTES_MAX = 2L << 30;
+    private static final long CACHE_BYTES = 2L << 30;
+
+    /// Each folder passes through all runs in turn. Without room for a few packs of each, none would be found again.
+    private static final long CACHE_BYTES_PER_RUN = 16 << 20;
+
     private static final int IN_MEMORY_BYTES_MAX = 1 << 20;
 
     private final Repository repository;
+    private final long cacheBytesBase;
     private final long cacheBytesMax;
+    private final Set<String> runs = new HashSet<>();
     private final LinkedHashMap<String, Path> cache = new LinkedHashMap<>(16, 0.75f, true);
     private final Set<String> damaged = new TreeSet<>();
     private long cacheBytes;
 
     PackReader(Repository repository) {
+        this(repository, CACHE_BYTES);
+    }
+
+    PackReader(Repository repository, long cacheBytesBase) {
         this.repository = repository;
-        this.cacheBytesMax =
-                Math.min(CACHE_BYTES_MAX, repository.work().toFile().getUsableSpace() / 10);
+        this.cacheBytesBase = cacheBytesBase;
+        this.cacheBytesMax = repository.work().toFile().getUsableSpace() / 10;
     }
 
     /// @throws DamagedException if the file is not as it was written
@@ -81,7 +92,8 @@ final class PackReader {
     private Path unpacked(String name) throws IOException {
         Path file = cache.get(name);
         if (file == null) {
-            while (cacheBytes > cacheBytesMax) {
+            runs.add(name.substring(0, name.lastIndexOf('/')));
+            while (cacheBytes > Math.min(cacheBytesMax, cacheBytesBase + runs.size() * CACHE_BYTES_PER_RUN)) {
                 Path oldest = cache.pollFirstEntry().getValue();
                 cacheBytes -= Files.size(oldest);
                 Files.delete(oldest);

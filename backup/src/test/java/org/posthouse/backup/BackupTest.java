@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.posthouse.mail.UidSet;
@@ -52,6 +53,24 @@ class BackupTest extends WithBackup {
                     .containsExactly(pack(first, "mail-1"), pack(second, "mail-1"));
             other.run(new Request.RestoreFolders(NEWEST, Request.Place.IN_PLACE, ANN, "", "INBOX"));
             assertThat(other.texts(ANN, "INBOX")).containsExactly("1 one", "2 six");
+        }
+    }
+
+    @Test
+    void aPackOfEachRunStaysUnpackedForTheNextFolder() throws IOException {
+        Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
+        PackReader reader = new PackReader(repository, 0);
+        Map<String, Point.Ref> files = new TreeMap<>();
+        for (String run : List.of("20260301T000000Z", "20260302T000000Z", "20260303T000000Z")) {
+            try (PackWriter writer = new PackWriter(repository, run, "mail")) {
+                files.put(run, writer.add("a.json", run));
+                writer.finish();
+            }
+            assertThat(reader.read(files.get(run), String.class)).isEqualTo(run);
+            Files.delete(pack(run, "mail-1"));
+        }
+        for (var file : files.entrySet()) {
+            assertThat(reader.read(file.getValue(), String.class)).isEqualTo(file.getKey());
         }
     }
 
