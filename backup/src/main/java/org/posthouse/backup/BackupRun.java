@@ -131,5 +131,6 @@ final class BackupRun implements Closeable {
     public void close() {
         mail.close();
         index.close();
+        reader.close();
     }
 }

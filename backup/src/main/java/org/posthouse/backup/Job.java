@@ -34,6 +34,7 @@ final class Job implements Closeable {
     private final Instant now;
     private final Report report;
     private final Snapshots snapshots;
+    private Optional<PackReader> reader = Optional.empty();
 
     Job(BackupHost host, Request request, ClusterImage image, Path parent, Instant now, Report report) {
         this.host = host;
@@ -261,12 +262,14 @@ final class Job implements Closeable {
 
     Restoring restoring() throws IOException {
         Repository repository = existing();
-        return new Restoring(host, repository, new PackReader(repository), snapshots, now, report);
+        reader = Optional.of(new PackReader(repository));
+        return new Restoring(host, repository, reader.get(), snapshots, now, report);
     }
 
     @Override
     public void close() throws IOException {
         snapshots.close();
+        reader.ifPresent(PackReader::close);
         if (Files.exists(work)) {
             PathUtils.deleteDirectory(work);
         }

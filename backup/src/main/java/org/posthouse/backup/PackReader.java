@@ -1,9 +1,10 @@
 package org.posthouse.backup;
 
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -14,12 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BoundedInputStream;
 
 /// Reads files from packs, each checked before it is handed out. Recent packs stay unpacked on disk, because a folder's
 /// mail is spread over the packs of many runs, which its neighbours need too.
-final class PackReader {
+final class PackReader implements Closeable {
     private static final long CACHE_BYTES = 2L << 30;
 
     /// Each folder passes through all runs in turn. Without room for a few packs of each, none would be found again.
@@ -35,6 +36,11 @@ final class PackReader {
     private final Set<String> damaged = new TreeSet<>();
     private long cacheBytes;
 
+    /// The pack read last stays open for its next file; both are null while none is.
+    private Path current;
+
+    private FileChannel channel;
+
     PackReader(Repository repository) {
         this(repository, CACHE_BYTES);
     }
@@ -48,18 +54,27 @@ final class PackReader {
     /// @throws DamagedException if the file is not as it was written
     InputStream open(Point.Ref ref) throws IOException {
         Path pack = unpacked(ref.pack());
-        CRC32C sum = new CRC32C();
-        try (InputStream in = new CheckedInputStream(slice(pack, ref), sum)) {
-            byte[] begin = new byte[(int) Math.min(ref.size(), IN_MEMORY_BYTES_MAX)];
-            boolean whole = begin.length == ref.size();
-            long size = in.readNBytes(begin, 0, begin.length)
-                    + (whole ? 0 : in.transferTo(OutputStream.nullOutputStream()));
-            if (size != ref.size() || (int) sum.getValue() != ref.crc32c()) {
-                damaged.add(ref.pack());
-                throw new DamagedException(ref.pack());
-            }
-            return whole ? new ByteArrayInputStream(begin) : slice(pack, ref);
+        if (!pack.equals(current)) {
+            close();
+            channel = FileChannel.open(pack);
+            current = pack;
         }
+        CRC32C sum = new CRC32C();
+        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(ref.size(), IN_MEMORY_BYTES_MAX));
+        long size = 0;
+        while (size < ref.size()) {
+            piece.clear().limit((int) Math.min(piece.capacity(), ref.size() - size));
+            if (channel.read(piece, ref.offset() + size) < 0) {
+                break;
+            }
+            size += piece.position();
+            sum.update(piece.flip());
+        }
+        if (size != ref.size() || (int) sum.getValue() != ref.crc32c()) {
+            damaged.add(ref.pack());
+            throw new DamagedException(ref.pack());
+        }
+        return piece.position() == size ? new ByteArrayInputStream(piece.array()) : slice(pack, ref);
     }
 
     <T> T read(Point.Ref ref, Class<T> type) throws IOException {
@@ -80,6 +95,13 @@ final class PackReader {
     /// Packs in which damage was met.
     Set<String> damaged() {
         return damaged;
+    }
+
+    @Override
+    public void close() {
+        IOUtils.closeQuietly(channel);
+        channel = null;
+        current = null;
     }
 
     private static InputStream slice(Path pack, Point.Ref ref) throws IOException {
