@@ -23,10 +23,10 @@
               <strong><bdi>${entry.what()}</bdi></strong>
               <div>${entry.who()} · ${entry.via()} ${entry.from()}</div>
               @if(!entry.reason().isEmpty())<small>${entry.reason()}</small>@endif
-              @for(AuditEntry.Difference change : entry.changes().stream().limit(5).toList())
+              @for(AuditEntry.Difference change : entry.changes().stream().limit(AccessPages.CHANGES_SHOWN_MAX).toList())
                 <small>${change.item()}: ${change.before().isEmpty() ? "none" : change.before()} → ${change.after().isEmpty() ? "none" : change.after()}</small>
               @endfor
-              @if(entry.changes().size() > 5)<small>The CSV has all ${entry.changes().size()} changes.</small>@endif
+              @if(entry.changes().size() > AccessPages.CHANGES_SHOWN_MAX)<small>The CSV has more changes.</small>@endif
             </div>
           </td>
           <td>@template.part.badge(text = entry.outcome(), tone = entry.outcome().equals(AuditEntry.DONE) ? "good" : entry.outcome().equals(AuditEntry.STARTED) ? "plain" : "bad")</td>

@@ -181,8 +181,13 @@ public final class Audit {
 
     /// Searches what this node and those that it reaches have.
     public AuditQuery.Found find(AuditQuery query) throws IOException {
+        return find(query, Integer.MAX_VALUE);
+    }
+
+    /// The same with only the first changes of each entry, which costs much less.
+    public AuditQuery.Found find(AuditQuery query, int changesMax) throws IOException {
         fetch();
-        return query.run(files);
+        return query.run(files, changesMax);
     }
 
     /// Fetches what this node lacks, and deletes what is beyond the limits.

@@ -30,10 +30,28 @@ public record AuditQuery(String who, String text, long since, long until, int ma
     /// @param more whether older ones match too
     public record Found(List<AuditEntry> entries, boolean more) {}
 
-    private record Part(AuditEntry entry, int chars, long order) {}
+    /// A line of the log, parsed only if it is shown or searched. Its fields can be found as text, because a quote
+    /// within a value is escaped.
+    ///
+    /// @param action the same in all parts of one
+    private record Part(String line, String time, List<String> action, long order) {
+        static Part of(String line, long order) {
+            List<String> action = List.of(
+                    between(line, "{\"id\":\"", "\",\"time\":"),
+                    between(line, ",\"who\":\"", "\",\"from\":"),
+                    between(line, ",\"what\":\"", "\",\"outcome\":"));
+            return new Part(line, between(line, ",\"time\":\"", "\",\"who\":"), action, order);
+        }
+
+        private static String between(String line, String opening, String closing) {
+            int start = line.indexOf(opening);
+            int end = start < 0 ? -1 : line.indexOf(closing, start + opening.length());
+            return end < 0 ? "" : line.substring(start + opening.length(), end);
+        }
+    }
 
     private static final Comparator<Part> OLDEST_FIRST =
-            Comparator.comparing((Part part) -> part.entry().time()).thenComparingLong(Part::order);
+            Comparator.comparing(Part::time).thenComparingLong(Part::order);
 
     public AuditQuery {
         if (max < 1 || max > ENTRIES_MAX) {
@@ -44,11 +62,13 @@ public record AuditQuery(String who, String text, long since, long until, int ma
     }
 
     /// Reads back day by day until it has enough.
-    Found run(AuditFiles files) throws IOException {
+    ///
+    /// @param changesMax of each entry, at least 1; all are searched
+    Found run(AuditFiles files, int changesMax) throws IOException {
         String first = AuditEntry.time(since);
         String last = until == 0 ? "9999-12-31" : AuditEntry.time(until);
         PriorityQueue<Part> newest = new PriorityQueue<>(OLDEST_FIRST);
-        Set<String> actions = new HashSet<>();
+        Set<List<String>> actions = new HashSet<>();
         long chars = 0;
         long order = 0;
         boolean cut = false;
@@ -58,42 +78,55 @@ public record AuditQuery(String who, String text, long since, long until, int ma
                 break;
             }
             day = AuditFiles.day(name);
-            for (String line : day.compareTo(last) > 0
-                    ? List.<String>of()
-                    : new String(files.read(name, 0), StandardCharsets.UTF_8)
-                            .lines()
-                            .toList()) {
-                Optional<AuditEntry> entry = parse(line)
-                        .filter(one ->
-                                one.time().compareTo(first) >= 0 && one.time().compareTo(last) < 0 && matches(one));
-                if (entry.isPresent()) {
-                    newest.add(new Part(entry.get(), line.length(), order++));
+            byte[] segment = day.compareTo(last) > 0 ? new byte[0] : files.read(name, 0);
+            List<String> lines = List.of(new String(segment, StandardCharsets.UTF_8).split("\n", -1));
+            for (String line : lines.subList(0, lines.size() - 1)) { // without the half line that a crash left
+                Part part = Part.of(shortened(line, changesMax), order++);
+                if (part.time().compareTo(first) >= 0
+                        && part.time().compareTo(last) < 0
+                        && matches(text.isEmpty() ? part.line() : line)) {
+                    newest.add(part);
                     if (actions.size() <= max) {
-                        actions.add(entry.get().id());
+                        actions.add(part.action());
                     }
-                    chars += line.length();
+                    chars += part.line().length();
                 }
                 while (chars > CHARS_MAX) {
-                    chars -= newest.remove().chars();
+                    chars -= newest.remove().line().length();
                     cut = true;
                 }
             }
         }
-        List<AuditEntry> joined = joined(newest);
+        List<AuditEntry> joined = joined(newest, changesMax);
         return new Found(joined.stream().limit(max).toList(), cut || joined.size() > max);
     }
 
-    private static List<AuditEntry> joined(Collection<Part> parts) {
-        Map<List<String>, List<AuditEntry>> actions = parts.stream()
+    /// An import writes megabytes of changes, which are the last field.
+    private static String shortened(String line, int changesMax) {
+        int end = 0;
+        for (int i = 0; i < changesMax && end >= 0; i++) {
+            end = line.indexOf(",{\"item\":", end + 1);
+        }
+        return end < 0 ? line : line.substring(0, end) + "]}";
+    }
+
+    /// The newest, and one more than is wanted.
+    private List<AuditEntry> joined(Collection<Part> parts, int changesMax) {
+        Map<List<String>, List<Part>> actions = parts.stream()
                 .sorted(OLDEST_FIRST)
-                .map(Part::entry)
-                .collect(Collectors.groupingBy(
-                        part -> List.of(part.id(), part.who(), part.what()), LinkedHashMap::new, Collectors.toList()));
-        return actions.values().stream().map(AuditQuery::join).toList().reversed();
+                .collect(Collectors.groupingBy(Part::action, LinkedHashMap::new, Collectors.toList()));
+        return List.copyOf(actions.values()).reversed().stream()
+                .map(action -> action.stream()
+                        .flatMap(part -> parse(part.line()).stream())
+                        .toList())
+                .filter(action -> !action.isEmpty())
+                .limit(max + 1L)
+                .map(action -> join(action, changesMax))
+                .toList();
     }
 
     /// Nodes' clocks differ, so the start may not be the first part.
-    private static AuditEntry join(List<AuditEntry> parts) {
+    private static AuditEntry join(List<AuditEntry> parts, int changesMax) {
         return parts.reversed().stream()
                 .filter(part -> !part.outcome().equals(AuditEntry.STARTED))
                 .findFirst()
@@ -103,16 +136,22 @@ public record AuditQuery(String who, String text, long since, long until, int ma
                         parts.stream()
                                 .flatMap(part -> part.changes().stream())
                                 .distinct()
+                                .limit(changesMax)
                                 .toList());
     }
 
-    /// Empty for the half line that a crash left.
+    /// Empty if it is damaged.
     private static Optional<AuditEntry> parse(String line) {
         try {
             return Optional.of(Table.JSON.readValue(line, AuditEntry.class));
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    private boolean matches(String line) {
+        return (who.isEmpty() && text.isEmpty())
+                || parse(line).filter(this::matches).isPresent();
     }
 
     private boolean matches(AuditEntry entry) {

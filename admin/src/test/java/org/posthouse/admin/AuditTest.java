@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.admin.AccessCluster.ANN;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,7 +96,7 @@ class AuditTest {
         record(first, "api", "together");
         Wait.until(
                 "the copy",
-                () -> new AuditQuery("", "", 0, 0, 9).run(second).entries().size() == 2);
+                () -> new AuditQuery("", "", 0, 0, 9).run(second, 1).entries().size() == 2);
         second.write(second.lengths().firstKey(), second.lengths().firstEntry().getValue(), new byte[] {'{', '"'
         }); // a crash
 
@@ -120,6 +122,27 @@ class AuditTest {
                 .startsWith("flood 29")
                 .endsWith("important")
                 .doesNotContain("flood 0");
+    }
+
+    @Test
+    void aPageReadsOnlyTheChangesThatItShowsButSearchesAll() throws IOException {
+        String likeJson = "\",\"time\":\"9\",\"outcome\":,{\"item\":\\";
+        List<AuditEntry.Difference> changes = IntStream.range(0, 100)
+                .mapToObj(n -> new AuditEntry.Difference("user" + n, likeJson, "x".repeat(2000)))
+                .toList();
+        long now = cluster.millis();
+        AuditEntry many = action("api", likeJson).with(AuditEntry.time(now + 1), changes);
+        AuditEntry older = action("api", "older").with(AuditEntry.time(now), List.of());
+        String lines = Table.JSON.writeValueAsString(older) + "\n"
+                + (Table.JSON.writeValueAsString(many) + "\n").repeat(45); // more than one answer may hold
+        AuditFiles files = new AuditFiles(folder.resolve("import"), Audit.SHELF_BYTES_MAX);
+        files.write(AuditFiles.newName("changes", now), 0, lines.getBytes(StandardCharsets.UTF_8));
+        AuditEntry shown = many.with(many.time(), changes.subList(0, 2));
+
+        assertThat(new AuditQuery("", "", 0, 0, 2).run(files, 2))
+                .isEqualTo(new AuditQuery.Found(List.of(shown, older), false));
+        assertThat(new AuditQuery("", "user99", 0, 0, 2).run(files, 2).entries())
+                .containsExactly(shown);
     }
 
     @Test

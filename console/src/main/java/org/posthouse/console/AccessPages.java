@@ -2,7 +2,6 @@ package org.posthouse.console;
 
 import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.admin.Access;
@@ -23,6 +22,9 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
     private static final String ROLES = "/access/roles";
     private static final String TOKENS = "/access/tokens";
     private static final int SHOWN_MAX = 50;
+
+    /// Of an entry of the audit log.
+    static final int CHANGES_SHOWN_MAX = 5;
 
     @Override
     public void routing(HttpRules rules) {
@@ -61,7 +63,7 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
                         "audit",
                         Map.of(
                                 "found",
-                                find(visit, SHOWN_MAX),
+                                access.audit().find(query(visit, SHOWN_MAX), CHANGES_SHOWN_MAX + 1),
                                 "who",
                                 visit.field("who"),
                                 "text",
@@ -69,7 +71,8 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
                                 "until",
                                 visit.field("until"))));
         routes.get("/audit.csv", Permission.VIEW_AUDIT, visit -> {
-            String csv = AuditEntry.csv(find(visit, AuditQuery.ENTRIES_MAX).entries());
+            String csv = AuditEntry.csv(
+                    access.audit().find(query(visit, AuditQuery.ENTRIES_MAX)).entries());
             visit.response().header("Content-Disposition", "attachment; filename=audit.csv");
             visit.send("text/csv", csv);
         });
@@ -103,8 +106,8 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
                                         .toList()));
     }
 
-    private AuditQuery.Found find(Visit visit, int max) throws IOException {
+    private static AuditQuery query(Visit visit, int max) {
         long until = visit.field("until").matches("\\d{1,13}") ? Long.parseLong(visit.field("until")) : 0;
-        return access.audit().find(new AuditQuery(visit.field("who"), visit.field("text"), 0, until, max));
+        return new AuditQuery(visit.field("who"), visit.field("text"), 0, until, max);
     }
 }
