@@ -90,14 +90,15 @@ public record AuditEntry(
             boolean hidden = argument.secret
                     || ImageDiff.secret(argument.name)
                     || (valueOfSecret && argument.name.equals("value"));
-            text.append(' ').append(argument.name).append('=').append(hidden ? HIDDEN : redacted(cut(argument.value)));
+            text.append(' ').append(argument.name).append('=').append(hidden ? HIDDEN : redacted(argument.value));
             valueOfSecret |= secretSetting(cut(argument.value));
         }
         return text.toString();
     }
 
     /// The path of a URL is often a webhook's key.
-    private static String redacted(String value) {
+    static String redacted(String given) {
+        String value = cut(given);
         String[] setting = value.split("=", 2);
         return setting.length == 2 && secretSetting(setting[0])
                 ? setting[0] + "=" + HIDDEN

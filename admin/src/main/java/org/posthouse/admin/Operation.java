@@ -82,12 +82,20 @@ public record Operation(
                 .toList();
     }
 
-    /// The arguments without secrets and uploads.
+    /// The arguments without uploads, and without what the audit log takes for a secret.
     public ObjectNode redacted(ObjectNode arguments) {
         ObjectNode shown = arguments.deepCopy();
-        parameters.stream()
-                .filter(parameter -> parameter.confidential() && shown.has(parameter.name()))
-                .forEach(parameter -> shown.put(parameter.name(), "(hidden)"));
+        for (Parameter parameter : parameters) {
+            String key = parameter.name();
+            JsonNode given = arguments.path(key);
+            if (parameter.confidential() && shown.has(key)) {
+                shown.put(key, AuditEntry.HIDDEN);
+            } else if (given.isTextual()) {
+                shown.put(key, AuditEntry.redacted(given.textValue()));
+            } else if (given.path(0).isTextual()) {
+                parameter.values(arguments).stream().map(AuditEntry::redacted).forEach(shown.putArray(key)::add);
+            }
+        }
         return shown;
     }
 }

@@ -5,18 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.admin.Operation.Kind;
+import org.posthouse.admin.Operation.Parameter;
+import org.posthouse.admin.Operation.Type;
 import org.posthouse.admin.Task.State;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Link;
@@ -25,11 +32,54 @@ import org.posthouse.wire.Opening;
 import org.posthouse.wire.PeerCertificate;
 
 class TasksTest {
+    private static final String QUICK = "quick";
+
     private final Map<String, Tasks> live = new ConcurrentHashMap<>();
     private final CompletableFuture<JsonNode> result = new CompletableFuture<>();
     private final Tasks n1 = boot("n1");
     private final Tasks n2 = boot("n2");
+    private final Operations operations = new GuardedOperations(new Unguarded(), new Unguarded(), n1);
     private volatile boolean slow;
+
+    /// Offers any operation. All but [#QUICK] wait for the result.
+    private final class Unguarded implements Commands, Guard {
+        @Override
+        public List<Operation> operations() {
+            return List.of();
+        }
+
+        @Override
+        public Optional<Operation> operation(String name) {
+            List<Parameter> parameters = List.of(
+                    new Parameter("from", "", Type.STRING, Kind.PLAIN, false, false, List.of()),
+                    new Parameter("property", "", Type.STRING, Kind.PLAIN, false, true, List.of()));
+            return Optional.of(new Operation(name, "", Permission.READ_MAIL, true, true, parameters));
+        }
+
+        @Override
+        public Permission permission(Operation operation, ObjectNode arguments) {
+            return operation.permission();
+        }
+
+        @Override
+        public JsonNode run(Caller caller, Operation operation, ObjectNode arguments, Consumer<String> progress) {
+            return operation.name().equals(QUICK) ? TextNode.valueOf("done") : result.join();
+        }
+
+        @Override
+        public JsonNode run(Caller caller, Operation operation, ObjectNode arguments, Supplier<JsonNode> action) {
+            return action.get();
+        }
+
+        @Override
+        public Optional<Caller> bearer(String token, InetAddress client) {
+            return Optional.empty();
+        }
+    }
+
+    private static Caller caller(Role role) {
+        return new Caller(role.word(), role, List.of(), "");
+    }
 
     private record Direct(String peer, Tasks tasks, boolean slow) implements Link {
         @Override
@@ -112,6 +162,18 @@ class TasksTest {
         assertThat(n2.find(id).orElseThrow().state()).isEqualTo(State.INTERRUPTED);
         assertThat(boot("n1").find(id).orElseThrow().state()).isEqualTo(State.INTERRUPTED);
         assertThat(n2.all()).extracting(Task::state).containsExactly(State.INTERRUPTED);
+    }
+
+    @Test
+    void anAuditorSeesNoSecretWithinAnArgument() {
+        ObjectNode given = JsonNodeFactory.instance.objectNode().put("from", "imaps://ann:s3cr3t@old.example");
+        given.putArray("property").add("restarts=3").add("start-command=run s3cr3t");
+        Task task = operations.start(caller(Role.CLUSTER), QUICK, given);
+
+        assertThat(operations.task(caller(Role.READ_ONLY), task.id()).arguments())
+                .asString()
+                .contains("old.example", "restarts=3")
+                .doesNotContain("s3cr3t");
     }
 
     @Test
