@@ -16,7 +16,8 @@ import org.posthouse.wire.LogText;
 /// Checks arguments and permissions, and runs each operation inside the [Guard], on a platform thread: one that
 /// computes for long takes no carrier from mail sessions.
 public final class GuardedOperations implements Operations {
-    private static final int RUNNING_MAX = 16;
+    static final int RUNNING_MAX = 16;
+    private static final int OWN_PAGES_RUNNING_MAX = 8;
     private static final Duration TURN_WITHIN = Duration.ofSeconds(10);
     private static final Duration RESULT_WITHIN = Duration.ofSeconds(90);
 
@@ -24,6 +25,9 @@ public final class GuardedOperations implements Operations {
     private final Guard guard;
     private final Tasks tasks;
     private final Semaphore turns = new Semaphore(RUNNING_MAX, true);
+
+    /// People's own pages wait for a virtual server that is down, just when an administrator has to act.
+    private final Semaphore ownPageTurns = new Semaphore(OWN_PAGES_RUNNING_MAX, true);
 
     public GuardedOperations(Commands commands, Guard guard, Tasks tasks) {
         this.commands = commands;
@@ -48,14 +52,15 @@ public final class GuardedOperations implements Operations {
     @Override
     public JsonNode run(Caller caller, String name, ObjectNode arguments) {
         Call call = call(caller, name, arguments);
+        Semaphore queue = caller.role() == Role.SELF ? ownPageTurns : turns;
         try {
-            if (!turns.tryAcquire(TURN_WITHIN.toSeconds(), TimeUnit.SECONDS)) {
+            if (!queue.tryAcquire(TURN_WITHIN.toSeconds(), TimeUnit.SECONDS)) {
                 throw new Problem(503, "too many operations are running; try again");
             }
             return CompletableFuture.supplyAsync(
                             () -> guarded(call, _ -> {}),
                             Thread.ofPlatform().daemon().name("operation")::start)
-                    .whenComplete((_, _) -> turns.release())
+                    .whenComplete((_, _) -> queue.release())
                     .get(RESULT_WITHIN.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw Problem.of(e.getCause());

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.admin.Operation.Kind;
@@ -174,6 +175,18 @@ class TasksTest {
                 .asString()
                 .contains("old.example", "restarts=3")
                 .doesNotContain("s3cr3t");
+    }
+
+    @Test
+    void peoplesOwnPagesKeepNoAdministratorWaiting() {
+        ObjectNode none = JsonNodeFactory.instance.objectNode();
+        List<Thread> people = Stream.generate(
+                        () -> Thread.startVirtualThread(() -> operations.run(caller(Role.SELF), "slow", none)))
+                .limit(GuardedOperations.RUNNING_MAX)
+                .toList();
+        Wait.until("all wait", () -> people.stream().allMatch(one -> one.getState() == Thread.State.TIMED_WAITING));
+
+        assertThat(operations.run(caller(Role.CLUSTER), QUICK, none).asText()).isEqualTo("done");
     }
 
     @Test
