@@ -13,6 +13,7 @@ import org.posthouse.quarantine.Listed;
 /// Cuts traces and the quarantine down to the domains of a limited caller. A message may have recipients in several.
 
 record DomainScope(Caller caller) {
+    private static final String ANOTHER = "(another address)";
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>,;:()\"'@]{1,64}@[\\p{L}\\p{N}.-]*[\\p{L}\\p{N}]");
 
     /// Empty for who sees everything.
@@ -20,18 +21,28 @@ record DomainScope(Caller caller) {
         return control.caller().filter(Caller::limited).map(DomainScope::new);
     }
 
-    /// All of a step of the domains' own senders; of others, what concerns the domains' recipients.
+    /// Every step of the domains' own senders; of others, what concerns the domains' recipients. Writing to another
+    /// domain's forward or list must not show who is behind it.
     Optional<TraceLine> cut(TraceLine step) {
-        if (own(step.sender())) {
+        boolean fromUs = own(step.sender());
+        boolean passedOn = !step.id().equals(step.message())
+                || List.of("forwarded", "kept").contains(step.event());
+        if (fromUs && !passedOn) {
             return Optional.of(step);
         }
         String text = ADDRESS.matcher(step.text())
-                .replaceAll(found ->
-                        own(found.group()) || found.group().equals(step.sender()) ? "$0" : "(another address)");
-        return Optional.of(own(step.recipients()))
-                .filter(ours -> !ours.isEmpty())
-                .map(ours ->
-                        new TraceLine(step.millis(), step.id(), step.where(), step.event(), step.sender(), text, ours));
+                .replaceAll(found -> own(found.group()) || found.group().equals(step.sender()) ? "$0" : ANOTHER);
+        List<String> shown = fromUs
+                ? step.recipients().stream()
+                        .map(each -> own(each) ? each : ANOTHER)
+                        .distinct()
+                        .toList()
+                : own(step.recipients());
+        if (!fromUs && shown.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new TraceLine(step.millis(), step.id(), step.where(), step.event(), step.sender(), text, shown));
     }
 
     Listed cut(Listed m) {

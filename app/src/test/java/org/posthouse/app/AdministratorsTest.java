@@ -180,6 +180,11 @@ class AdministratorsTest {
         assertThat(scope.cut(new TraceLine(1, "a", "n1", "sent", ours, "", List.of(BOB)))
                         .toString())
                 .contains(BOB);
+        for (TraceLine passedOn : List.of(
+                new TraceLine(1, "a", "n1", "forwarded", ours, "by " + ANN, List.of(BOB)),
+                new TraceLine(1, "a.b", "n1", "sent", ours, "250 <" + BOB + ">", List.of(BOB)))) {
+            assertThat(scope.cut(passedOn).orElseThrow().toString()).doesNotContain(ANN, BOB);
+        }
     }
 
     @Test
