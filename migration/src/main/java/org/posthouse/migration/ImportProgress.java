@@ -12,6 +12,12 @@ final class ImportProgress {
     private static final int LINES_MAX = 20;
     private static final int LINE_CHARS_MAX = 500;
 
+    /// A message at which the connection ends so often is given up.
+    static final int BREAKS_MAX = 3;
+
+    /// With more of those it is the server that is broken.
+    private static final int GIVEN_UP_MAX = 100;
+
     private final long begun = System.nanoTime();
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -25,6 +31,7 @@ final class ImportProgress {
     private long flagged;
     private long removed;
     private long sent;
+    private long givenUp;
 
     /// Each pass finds the problems that are left.
     synchronized void beginPass() {
@@ -66,11 +73,11 @@ final class ImportProgress {
 
     /// Rises as long as the work gets on.
     synchronized long steps() {
-        return copied + matched + sent;
+        return copied + matched + sent + Math.min(givenUp, GIVEN_UP_MAX);
     }
 
     synchronized void brokeAt(String message) {
-        breaks.merge(message, 1, Integer::sum);
+        givenUp += breaks.merge(message, 1, Integer::sum) == BREAKS_MAX ? 1 : 0;
     }
 
     synchronized int breaks(String message) {

@@ -24,9 +24,6 @@ import org.posthouse.wire.LogText;
 final class MessageFetch {
     private static final long MESSAGE_BYTES_MAX = 1L << 30;
 
-    /// A message at which the connection ends so often is given up.
-    private static final int BREAKS_MAX = 3;
-
     private final SyncPass pass;
     private final RemoteImap imap;
     private final FolderLink link;
@@ -109,7 +106,7 @@ final class MessageFetch {
         long uid = wanted.firstKey();
         String which = next();
         String why = "the connection ends each time";
-        if (pass.progress().breaks(which) < BREAKS_MAX) {
+        if (pass.progress().breaks(which) < ImportProgress.BREAKS_MAX) {
             gap = false;
             ImapResponse done = imap.await(ask(UidSet.of(uid)), this::body, this::take);
             if (!wanted.containsKey(uid)) {

@@ -193,6 +193,14 @@ class AccountSyncTest {
     }
 
     @Test
+    void severalMessagesThatEndTheConnectionHoldNoOthersBack() throws IOException {
+        inbox.put(1, "broken").put(2, "broken").put(3, "broken").put(4, "late");
+        old.script = (_, usual) -> usual.contains("broken") ? FakeImap.HANG_UP : usual;
+        assertThat(sync(SyncMode.FOLLOW_UP).problems()).hasSize(3);
+        assertThat(here.all()).containsExactly("INBOX 4 late");
+    }
+
+    @Test
     void aMessageExpungedMeanwhileIsNoProblem() throws IOException {
         LongStream.rangeClosed(1, 1_200).forEach(uid -> inbox.put(uid, "m" + uid));
         old.once("1:*", usual -> {
