@@ -70,6 +70,7 @@ final class FolderPush {
             for (Pair pair : gone) {
                 state.remove(link, pair);
             }
+            state.save();
             pass.progress()
                     .removed(gone.stream()
                             .filter(pair -> !here.containsKey(pair.localUid()))
@@ -115,23 +116,20 @@ final class FolderPush {
     /// @return whether the server took all
     private boolean append(List<UserMail.Message> messages) throws IOException {
         boolean[] all = {true};
-        try {
-            pass.mail().read(messages, (message, body) -> {
-                skipTo(message.uid() >= uidNext ? message.uid() : local.uidNext());
-                Flags flags = imap.storable(message.flags());
-                try {
-                    long uid = imap.append(link.remoteName(), flags, message.stamp(), message.size(), body);
-                    uidNext = uid + 1;
-                    state.put(link, new Pair(link.generation(), uid, message.uid(), flags));
-                    pass.progress().sent();
-                } catch (RemoteRefusal e) {
-                    all[0] = false;
-                    pass.progress().problem(local.name() + ", UID " + message.uid() + " stays here: " + e.getMessage());
-                }
-            });
-        } finally {
-            state.save();
-        }
+        pass.mail().read(messages, (message, body) -> {
+            skipTo(message.uid() >= uidNext ? message.uid() : local.uidNext());
+            Flags flags = imap.storable(message.flags());
+            try {
+                long uid = imap.append(link.remoteName(), flags, message.stamp(), message.size(), body);
+                uidNext = uid + 1;
+                state.put(link, new Pair(link.generation(), uid, message.uid(), flags));
+                state.save(); // The next owner would not know one that was moved or rewritten there.
+                pass.progress().sent();
+            } catch (RemoteRefusal e) {
+                all[0] = false;
+                pass.progress().problem(local.name() + ", UID " + message.uid() + " stays here: " + e.getMessage());
+            }
+        });
         if (all[0]) {
             skipTo(local.uidNext());
         }

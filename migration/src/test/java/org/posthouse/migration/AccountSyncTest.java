@@ -299,6 +299,21 @@ class AccountSyncTest {
     }
 
     @Test
+    void theNextOwnerKnowsWhatWasSent() throws IOException {
+        here.add("INBOX", "filed");
+        here.add("INBOX", "last");
+        String user = here.mail().user();
+        var deposed = new UserMail(new UserMail.Local(store, () -> inbox.mail.size() < 2), user, user, Duration.ZERO);
+        assertThatThrownBy(() -> new AccountSync(server, "ann", deposed, new ImportProgress(), pauses::add)
+                        .run(new RemoteCredentials("", "ann", "secret"), SyncMode.REMOTE))
+                .hasMessageContaining("stopped");
+        old.folder("A").put(1, inbox.mail.remove(1L).text());
+        sync(SyncMode.REMOTE);
+        assertThat(old.all()).containsExactly("A 1 filed", "INBOX 2 last");
+        assertThat(here.all()).hasSize(2);
+    }
+
+    @Test
     void noUidMeansAnotherMessageAfterGoingBack() throws IOException {
         inbox.put(1, "a");
         sync(SyncMode.CUT_OVER);
