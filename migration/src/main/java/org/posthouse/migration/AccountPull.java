@@ -147,10 +147,13 @@ final class AccountPull {
         if (link != null && local(link).isEmpty()) {
             boolean replaced = byName.containsKey(link.localName())
                     && !linked.contains(byName.get(link.localName()).id());
-            if (pass.mode().moved()
+            if (!pass.mode().unseenHere()
                     && !replaced
                     && status.uidValidity() == link.seen().uidValidity()
                     && status.uidNext() == link.seen().uidNext()) {
+                if (!pass.mode().moved()) {
+                    pass.progress().note(link.localName() + " was deleted here; make it again to have it copied.");
+                }
                 pass.progress().present(status.messages());
                 return true; // The user has deleted it here, and nothing has arrived there since.
             }

@@ -118,6 +118,18 @@ class AccountSyncTest {
     }
 
     @Test
+    void aFolderThatWasDeletedHereStaysAway() throws IOException {
+        old.folder("A").put(1, "a");
+        sync(SyncMode.COPY);
+        here.mail().execute(new Action.Delete(here.mail().user(), "A"));
+        assertThat(sync(SyncMode.COPY).notes()).singleElement().asString().startsWith("A was deleted here");
+        assertThat(here.all()).isEmpty();
+        here.mail().execute(new Action.Create(here.mail().user(), "A", ""));
+        sync(SyncMode.COPY);
+        assertSame();
+    }
+
+    @Test
     void foldersAreRenamedAndDeleted() throws IOException {
         old.folder("A").put(1, "a");
         old.folder("A/Below").put(1, "below");
