@@ -170,7 +170,7 @@ final class AccountPull {
         if (status.modSeq() > 0 && status.equals(link.seen()) && !pass.imap().gmail()) {
             pass.progress().present(status.messages());
         } else {
-            complete = new FolderPull(pass, folder, local, link).run(trusted);
+            complete = new FolderPull(pass, folder, local, link).run(status, trusted);
         }
         if (!state.current(link).sharesUids()
                 && status.messages() > 0

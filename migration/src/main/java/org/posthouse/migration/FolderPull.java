@@ -41,10 +41,11 @@ final class FolderPull {
         this.link = link;
     }
 
+    /// @param told what STATUS said a while ago
     /// @param trusted whether what is missing there was deleted
     /// @return whether nothing was left out
-    boolean run(boolean trusted) throws IOException {
-        RemoteImap.Status status = pass.imap().select(remote.name(), false);
+    boolean run(RemoteImap.Status told, boolean trusted) throws IOException {
+        RemoteImap.Status status = pass.imap().select(remote.name(), false).completedBy(told);
         RemoteImap.Status before = link.seen();
         boolean renumbered = status.uidValidity() != before.uidValidity()
                 || (status.uidNext() > 0 && status.uidNext() < before.uidNext());

@@ -45,6 +45,13 @@ final class RemoteImap implements Closeable {
     /// What SELECT or STATUS says of a folder; 0 for what it does not.
     record Status(long uidValidity, long uidNext, long messages, long modSeq) {
         static final Status UNKNOWN = new Status(0, 0, 0, 0);
+
+        /// Some servers tell UIDNEXT only by STATUS, as RFC 2060 had it.
+        Status completedBy(Status other) {
+            return uidNext == 0 && uidValidity == other.uidValidity
+                    ? new Status(uidValidity, other.uidNext, messages, modSeq)
+                    : this;
+        }
     }
 
     RemoteImap(RemoteServer server) throws IOException {

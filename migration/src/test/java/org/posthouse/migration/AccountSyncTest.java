@@ -311,6 +311,18 @@ class AccountSyncTest {
     }
 
     @Test
+    void uidNextMayBeToldByStatusAlone() throws IOException {
+        old.script = (_, usual) -> usual.replaceFirst("\\[UIDNEXT \\d+]", "");
+        inbox.put(1, "a").next.set(9);
+        old.folder("A").put(1, "deleted");
+        sync(SyncMode.CUT_OVER);
+        here.add("INBOX", "new");
+        here.mail().execute(new Action.Delete(here.mail().user(), "A"));
+        sync(SyncMode.FOLLOW_UP);
+        assertThat(here.all()).containsExactly("INBOX 1 a", "INBOX 9 new");
+    }
+
+    @Test
     void theNextOwnerKnowsWhatWasSent() throws IOException {
         here.add("INBOX", "filed");
         here.add("INBOX", "last");
