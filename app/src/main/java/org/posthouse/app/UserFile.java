@@ -24,6 +24,7 @@ import org.posthouse.wire.TextFile;
 final class UserFile {
     private static final int BYTES_MAX = 32 << 20;
     private static final Pattern LDIF = Pattern.compile("(?i)dn:[: ].*|dn:\\w+=.*|version: *1\\s*");
+    private static final Pattern SEARCH_FAILED = Pattern.compile("result: ([1-9]\\d* [\\w ]{1,60})");
     private static final Pattern PASSWD = Pattern.compile("\\s*[^\\s:,;]+:\\S.*");
     private static final Pattern VIRTUAL = Pattern.compile("(?=.*@)[^\\s,;]++\\s.+");
     private static final Pattern QUOTA_RULE =
@@ -151,8 +152,14 @@ final class UserFile {
 
     private static Table ldif(List<Line> lines) {
         SortedMap<Integer, List<String>> entries = new TreeMap<>();
+        List<String> warnings = new ArrayList<>();
         for (Line line : lines) {
             String text = line.text();
+            Matcher failed = SEARCH_FAILED.matcher(text);
+            if (failed.matches()) {
+                warnings.add("Users may be missing: on line " + line.number() + ", ldapsearch ended with '"
+                        + failed.group(1) + "'.");
+            }
             if (text.regionMatches(true, 0, "dn:", 0, 3)) {
                 entries.put(line.number(), new ArrayList<>());
             }
@@ -181,12 +188,10 @@ final class UserFile {
             }
         });
         rows.forEach(row -> entries.remove(row.line()));
-        return new Table(
-                "LDIF",
-                rows,
-                entries.isEmpty()
-                        ? List.of()
-                        : List.of("Groups, contacts and entries without a mail address are skipped: "
-                                + UserTable.lineNumbers(entries.keySet()) + "."));
+        if (!entries.isEmpty()) {
+            warnings.add("Groups, contacts and entries without a mail address are skipped: "
+                    + UserTable.lineNumbers(entries.keySet()) + ".");
+        }
+        return new Table("LDIF", rows, warnings);
     }
 }

@@ -134,6 +134,14 @@ class UserImportTest {
     }
 
     @Test
+    void anLdifThatTheServerCutShortIsNamed() {
+        String found = "dn: uid=ann\nmail: ann@example.org\n\n# search result\nsearch: 2\nresult: ";
+        assertThat(UserFile.parse(found + "0 Success").warnings()).isEmpty();
+        assertThat(UserFile.parse(found + "4 Size limit exceeded").warnings())
+                .containsExactly("Users may be missing: on line 6, ldapsearch ended with '4 Size limit exceeded'.");
+    }
+
+    @Test
     void anLdifOpensNoOtherFile(@TempDir Path folder) throws IOException {
         Path other = Files.writeString(folder.resolve("other"), "ann@example.org");
         assertThat(load("dn: uid=ann\nmail:< " + other.toUri()).getFirst())
