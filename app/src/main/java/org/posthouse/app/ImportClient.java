@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -33,6 +34,7 @@ final class ImportClient {
     private final Consumer<String> progress;
     private ClusterImage image;
     private boolean allAnswered;
+    private boolean awaiting;
 
     /// What is asked for one user.
     interface Request {
@@ -148,7 +150,8 @@ final class ImportClient {
         long answered = told;
         String last = "";
         while (true) {
-            ImportStatus status = status(users);
+            long asked = System.nanoTime();
+            ImportStatus status = status(users, true);
             long now = System.nanoTime();
             if (status.over()) {
                 image = control.image(); // for where the users are now
@@ -174,14 +177,22 @@ final class ImportClient {
                     progress.accept("Waiting for the cluster: " + e.getMessage());
                 }
             }
-            ClusterControl.pause();
+            if (now - asked < NodeImports.AWAITED.toNanos()) { // No owner has done the waiting.
+                ClusterControl.pause();
+            }
         }
     }
 
     /// Of those users who have an old server.
     ImportStatus status(List<User> users) {
+        return status(users, false);
+    }
+
+    /// @param awaits whether the first owner with work left answers only after a moment, or when that is done
+    private ImportStatus status(List<User> users, boolean awaits) {
         List<ImportStatus.Row> rows = new ArrayList<>();
         allAnswered = true;
+        awaiting = awaits;
         users.stream()
                 .filter(user -> image.directory().users().containsKey(user.address())
                         && ImportAccount.of(image, user).isPresent())
@@ -197,7 +208,8 @@ final class ImportClient {
         ImportReport[] reports = new ImportReport[users.size()];
         String why = "";
         try {
-            reports = NodeImports.ask(control.own(TransferService.node(image, server)), users);
+            OptionalLong await = awaiting ? OptionalLong.of(image.version()) : OptionalLong.empty();
+            reports = NodeImports.ask(control.own(TransferService.node(image, server)), users, await);
         } catch (IOException _) {
             why = "the owner does not answer";
             allAnswered = false;
@@ -207,6 +219,7 @@ final class ImportClient {
             User user = image.directory().users().get(users.get(i).address());
             ImportAccount account = ImportAccount.of(image, users.get(i)).orElseThrow();
             boolean current = reports[i] != null && reports[i].request() == account.request();
+            awaiting &= current && reports[i].state().over();
             rows.add(new ImportStatus.Row(
                     user.address(),
                     account.server(),

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -33,10 +34,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node's imports from old servers. The call `imports` takes users by their names in the store, and gives their
-/// [ImportReport]s in that order, null for one that is not known.
+/// [ImportReport]s in that order, null for one that is not known. With the field `await`, an image's version, it first
+/// waits a moment for their imports to end.
 final class NodeImports implements ImportNode, LinkService {
+    static final Duration AWAITED = Duration.ofMillis(250);
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeImports.class);
     private static final String KIND = "imports";
+    private static final String AWAIT = "await";
     private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final Duration TICK = Duration.ofMillis(200);
 
@@ -81,19 +86,23 @@ final class NodeImports implements ImportNode, LinkService {
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) {
-        return ImportJson.write(Stream.of(ImportJson.read(new String(request, UTF_8), String[].class))
-                        .map(user -> jobs.report(user).orElse(null))
-                        .toList())
-                .getBytes(UTF_8);
+        List<String> users = List.of(ImportJson.read(new String(request, UTF_8), String[].class));
+        if (head.fields().containsKey(AWAIT)) {
+            jobs.await(users, Long.parseLong(head.field(AWAIT)), AWAITED);
+        }
+        List<ImportReport> reports =
+                users.stream().map(user -> jobs.report(user).orElse(null)).toList();
+        return ImportJson.write(reports).getBytes(UTF_8);
     }
 
     /// Asks the owner of some users.
-    static ImportReport[] ask(Link owner, List<User> users) throws IOException {
+    static ImportReport[] ask(Link owner, List<User> users, OptionalLong await) throws IOException {
         byte[] request =
                 ImportJson.write(users.stream().map(User::storedAs).toList()).getBytes(UTF_8);
+        TreeMap<String, String> fields = new TreeMap<>();
+        await.ifPresent(version -> fields.put(AWAIT, Long.toString(version)));
         return ImportJson.read(
-                new String(owner.call(new Opening(KIND, new TreeMap<>()), request, DEADLINE), UTF_8),
-                ImportReport[].class);
+                new String(owner.call(new Opening(KIND, fields), request, DEADLINE), UTF_8), ImportReport[].class);
     }
 
     @Override

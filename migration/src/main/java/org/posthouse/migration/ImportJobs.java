@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.MovingUsers;
@@ -92,6 +93,24 @@ public final class ImportJobs {
                     ? one.job.progress()
                     : ImportReport.of(one.entry.request(), ImportReport.State.QUEUED, one.trouble);
         });
+    }
+
+    /// Starts what is due without waiting for a tick, and returns once the users' requests are done with.
+    ///
+    /// @param version of an image that has those requests
+    /// @param most after which it returns all the same
+    public synchronized void await(List<String> storedAs, long version, Duration most) {
+        schedule();
+        long end = System.nanoTime() + most.toNanos();
+        try {
+            while (end - System.nanoTime() > 0
+                    && (readVersion < version
+                            || storedAs.stream().map(accounts::get).anyMatch(one -> one == null || one.asked()))) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private synchronized void schedule() {
@@ -227,6 +246,7 @@ public final class ImportJobs {
         one.job = null;
         running.remove(one.user.storedAs());
         lanes.merge(lane, -1, Integer::sum);
+        notifyAll();
         schedule();
     }
 

@@ -176,6 +176,16 @@ class ImportJobsTest implements ImportNode {
     }
 
     @Test
+    void whoAwaitsAnImportStartsItAndHearsOfItsEnd() throws IOException {
+        var requests = new ImportRequests(image, now);
+        submit(new UpdateRegistry(
+                requests.attach(user(), old.url(), Optional.empty(), Optional.of(seal("secret")), Task.COPY), ""));
+        jobs = new ImportJobs(this, () -> now, Thread::startVirtualThread);
+        jobs.await(List.of(address), image.version(), Duration.ofMinutes(1));
+        assertThat(jobs.report(address).orElseThrow().state()).isEqualTo(ImportReport.State.DONE);
+    }
+
+    @Test
     void aPasswordGoesOnlyToTheServerThatItIsFor(@TempDir Path folder) throws Exception {
         Authority.create(folder.resolve("ca"), "test")
                 .issueServer(List.of("localhost"), folder.resolve("key"), folder.resolve("chain"));
