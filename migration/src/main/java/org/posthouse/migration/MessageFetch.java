@@ -3,10 +3,6 @@ package org.posthouse.migration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.DigestInputStream;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -19,8 +15,9 @@ import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.wire.LogText;
 
-/// Downloads messages of the open folder strictly in UID order, so that they keep their UIDs. The next command is sent
-/// before the last is answered. Where one is missing, what follows is dropped and that one is asked for alone.
+/// Downloads messages of the open folder strictly in UID order, so that they keep their UIDs. Where one is missing,
+/// what follows is dropped and that one is asked for alone. One command at a time: a server may mix the answers of two
+/// (RFC 3501 section 5.5).
 final class MessageFetch {
     private static final long MESSAGE_BYTES_MAX = 1L << 30;
 
@@ -73,29 +70,11 @@ final class MessageFetch {
 
     /// Until all have come, or one is missing.
     private void stream(int firstWindow) throws IOException {
-        Deque<Long> sent = new ArrayDeque<>(); // the last UID of each command
-        long asked = 0;
-        int window = firstWindow;
         gap = false;
-        while (true) {
-            while (!gap && sent.size() < 2 && wanted.higherKey(asked) != null) {
-                List<Long> some = new ArrayList<>();
-                for (Iterator<Long> uids = wanted.tailMap(asked, false).keySet().iterator();
-                        uids.hasNext() && some.size() < window; ) {
-                    some.add(uids.next());
-                }
-                asked = some.getLast();
-                ask(UidSet.of(some));
-                sent.add(asked);
-                window = Math.min(RemoteImap.UIDS_MAX, 2 * window);
-            }
-            Long oldest = sent.poll();
-            if (oldest == null) {
-                return;
-            }
-            // Any tag: a server may complete commands in another order.
-            ImapResponse done = imap.await("", this::body, this::take);
-            if (wanted.floorKey(oldest) != null) {
+        for (int window = firstWindow; !gap && !wanted.isEmpty(); window = Math.min(RemoteImap.UIDS_MAX, 2 * window)) {
+            List<Long> some = wanted.keySet().stream().limit(window).toList();
+            ImapResponse done = imap.await(ask(UidSet.of(some)), this::body, this::take);
+            if (wanted.containsKey(some.getLast())) {
                 RemoteThrottled.check(done.text());
                 gap = true;
             }

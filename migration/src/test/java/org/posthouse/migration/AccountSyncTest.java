@@ -220,6 +220,7 @@ class AccountSyncTest {
             return usual;
         });
         assertThat(sync(SyncMode.COPY).problems()).isEmpty();
+        assertThat(old.overlapped).isFalse();
         assertSame();
     }
 

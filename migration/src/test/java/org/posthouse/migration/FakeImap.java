@@ -38,6 +38,10 @@ final class FakeImap implements AutoCloseable {
     final Map<String, Folder> folders = new ConcurrentSkipListMap<>();
     final List<String> commands = new CopyOnWriteArrayList<>();
     final AtomicInteger bodiesSent = new AtomicInteger();
+
+    /// Whether a command came while bodies were still to be sent; Dovecot would mix the answers.
+    volatile boolean overlapped;
+
     volatile String extensions = "";
     volatile String separator = "/";
     volatile String password = "secret";
@@ -123,6 +127,10 @@ final class FakeImap implements AutoCloseable {
                     String[] line = line().split(" ", 2);
                     commands.add(line[1]);
                     String usual = answer(line[1]);
+                    if (line[1].contains("BODY.PEEK")
+                            && in.buffered() + socket.getInputStream().available() > 0) {
+                        overlapped = true;
+                    }
                     answer = script.apply(line[1], usual.startsWith("$ ") ? usual : usual + "$ OK done\r\n");
                     say(answer.replace("$ ", line[0] + " ").replace(HANG_UP, ""));
                 }
