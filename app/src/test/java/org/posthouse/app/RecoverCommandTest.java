@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.agent.NodeAgent;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 import picocli.CommandLine;
 
@@ -47,25 +48,22 @@ class RecoverCommandTest {
 
     @BeforeEach
     void create() throws IOException {
-        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ServerSocket two = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String[] create = {
-                "cluster",
-                "create",
-                "acme",
-                "--dir",
-                folder.toString(),
-                "--address",
-                "127.0.0.1",
-                "--replication-port",
-                Integer.toString(one.getLocalPort()),
-                "--link-port",
-                Integer.toString(two.getLocalPort()),
-                "--domain",
-                "example.org"
-            };
-            assertThat(posthouse(create)).as(said.toString()).isZero();
-        }
+        String[] create = {
+            "cluster",
+            "create",
+            "acme",
+            "--dir",
+            folder.toString(),
+            "--address",
+            "127.0.0.1",
+            "--replication-port",
+            Integer.toString(FreePorts.one()),
+            "--link-port",
+            Integer.toString(FreePorts.one()),
+            "--domain",
+            "example.org"
+        };
+        assertThat(posthouse(create)).as(said.toString()).isZero();
         machine = new Machine(folder);
     }
 
@@ -100,7 +98,7 @@ class RecoverCommandTest {
 
         // Another node takes connections: there may be a majority without this one.
         Machine.NodeFile file = machine.nodeFile().orElseThrow();
-        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket other = new ServerSocket(FreePorts.one(), 1, InetAddress.getLoopbackAddress())) {
             machine.write(new Machine.NodeFile(
                     file.cluster(),
                     file.name(),

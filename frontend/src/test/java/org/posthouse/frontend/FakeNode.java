@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.posthouse.directory.ScramCredential;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.wire.Link;
 import org.posthouse.wire.LinkServer;
 import org.posthouse.wire.LinkService;
@@ -63,7 +64,7 @@ final class FakeNode implements AutoCloseable {
     private final List<LinkStream> listeningForRoutes = new CopyOnWriteArrayList<>();
     private final PeerIdentity identity;
     private final LinkServices services = new LinkServices();
-    private InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
     private LinkServer server;
 
     FakeNode(String name, PeerIdentity identity) throws IOException {

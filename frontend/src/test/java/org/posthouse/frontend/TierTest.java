@@ -29,6 +29,7 @@ import org.posthouse.session.Login;
 import org.posthouse.session.SessionService;
 import org.posthouse.session.Upstream;
 import org.posthouse.smtp.SmtpOptions;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Authority;
 import org.posthouse.wire.Opening;
@@ -79,7 +80,7 @@ class TierTest {
         authority.issueServer(List.of("localhost"), key, chain);
         Map<Port, InetSocketAddress> listeners = new EnumMap<>(Port.class);
         for (Port port : Port.values()) {
-            listeners.put(port, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            listeners.put(port, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one()));
         }
         frontEnd = FrontEnd.start(
                 FrontEndSettings.of(

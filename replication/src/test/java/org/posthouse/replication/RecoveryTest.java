@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.replication.TestCluster.Node;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 
 /// One member of three goes on alone, in a new group that the others have no part in.
@@ -78,7 +79,7 @@ class RecoveryTest {
                 Node joining = cluster.add(name);
                 joining.host.close();
                 joining.cluster = NEW;
-                joining.startHost(0);
+                joining.startHost(FreePorts.one());
                 joining.join();
                 List<Member> now = a.member.view().members();
                 List<Member> wanted = new ArrayList<>(now);

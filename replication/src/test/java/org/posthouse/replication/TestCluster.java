@@ -20,6 +20,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 
 /// Several hosts in this process on 127.0.0.1, each with a [Ledger] in one group.
@@ -70,7 +71,7 @@ final class TestCluster implements AutoCloseable {
         Node(String name) throws IOException {
             this.name = name;
             folder = root.resolve(name);
-            startHost(0);
+            startHost(FreePorts.one());
         }
 
         void startHost(int port) throws IOException {

@@ -37,6 +37,7 @@ import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.replication.LocalLog;
 import org.posthouse.session.Owners;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Authority;
 import org.posthouse.wire.Link;
@@ -80,7 +81,7 @@ class DeliveryOverLinksTest {
         offered.register(DeliverService.DELIVER, LinkServices::nodesAndFrontEnds, service);
         offered.register(DeliverService.RECIPIENT, LinkServices::nodesAndFrontEnds, service);
         offered.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, service);
-        linkServer = listen(0);
+        linkServer = listen(FreePorts.one());
         links = new Links(identity(authority, "front-end:f1"), new LinkServices(), LinkSettings.DEFAULT);
         LinkOwners owners = new LinkOwners(links);
         links.peers(Map.of("node:n1", linkServer.address()));

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.posthouse.testkit.FreePorts;
 
 /// A node `n1` that takes links and a front end `f1` that keeps one to it, in one process, on free ports.
 final class LinkPair implements AutoCloseable {
@@ -27,7 +28,8 @@ final class LinkPair implements AutoCloseable {
         authority = Authority.create(folder.resolve("ca"), "test");
         node = issue(authority, "node:n1", folder.resolve("n1"));
         frontEnd = issue(authority, "front-end:f1", folder.resolve("f1"));
-        server = LinkServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), node, offered, settings);
+        server = LinkServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one()), node, offered, settings);
         links = new Links(frontEnd, offeredBack, settings.sentByWriters());
     }
 
