@@ -49,7 +49,7 @@ class MonitoringTest {
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
         HttpServer hook = webhook();
         try (ScriptedServer relay = new ScriptedServer("127.0.0.1", 0, null, (_, _) -> null);
-                NodeAgent node = NodeProcess.start(cluster.node("n1"));
+                NodeAgent node = withoutRounds(cluster);
                 ClusterControl control = ClusterControl.open(cluster)) {
             control.awaitReport(Wait.PATIENCE);
             Typed.noteProcess(cluster);
@@ -66,6 +66,16 @@ class MonitoringTest {
                     TransferService.of(node, control.image().directory().users().get(ANN)));
         } finally {
             hook.stop(0);
+        }
+    }
+
+    /// On a slow machine the stopped queue would become an alert of its own, beside those that are counted here.
+    private static NodeAgent withoutRounds(ClusterFolder cluster) throws IOException {
+        System.setProperty("posthouse.monitoring.millis", "3600000");
+        try {
+            return NodeProcess.start(cluster.node("n1"));
+        } finally {
+            System.clearProperty("posthouse.monitoring.millis");
         }
     }
 
