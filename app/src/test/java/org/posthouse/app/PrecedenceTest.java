@@ -41,6 +41,9 @@ class PrecedenceTest {
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                // No thread may come or go while they are listed.
+                "-XX:+UseSerialGC",
+                "-XX:-UseDynamicNumberOfCompilerThreads",
                 "-Dposthouse.log.level=ERROR",
                 "-cp",
                 System.getProperty("java.class.path"),
