@@ -95,7 +95,7 @@ class ChangingNodesTest {
             Reply reply = cluster.any().submit(new Command.EvictNode("n1"), TestCluster.PATIENCE);
             assertThat(reply.accepted()).as(reply.message()).isTrue();
             cluster.await("n1 to be gone", () -> !cluster.image("n2").nodes().containsKey("n1"));
-            assertThat(voters(cluster)).containsExactly("n2", "n3", "n4");
+            cluster.await("the others to have all votes", () -> voters(cluster).equals(List.of("n2", "n3", "n4")));
             cluster.stop("n1");
             cluster.awaitWhole("vs1");
             sender.close();
@@ -123,19 +123,14 @@ class ChangingNodesTest {
             Reply reply = cluster.any().submit(new Command.EvictNode("n4"), TestCluster.PATIENCE);
             assertThat(reply.accepted()).as(reply.message()).isTrue();
             for (String node : List.of("n1", "n2", "n3")) {
-                cluster.await(
-                        node + " to know",
-                        () -> cluster.image(node).certificates().revoked().size() == 1);
-                assertThat(greeting(cluster, copy, node)).contains(EVICTED);
+                // The image is shown a moment before links go by it.
+                cluster.await(node + " to refuse it", () -> refuses(cluster, copy, node));
             }
             cluster.stop("n4");
 
             cluster.stop("n2");
             cluster.start("n2");
-            cluster.await(
-                    "n2 to know again",
-                    () -> cluster.image("n2").certificates().revoked().size() == 1);
-            assertThat(greeting(cluster, copy, "n2")).contains(EVICTED);
+            cluster.await("n2 to refuse it again", () -> refuses(cluster, copy, "n2"));
 
             cluster.wipe("n4");
             cluster.join("n4");
@@ -147,6 +142,11 @@ class ChangingNodesTest {
                     () -> cluster.image("n1").certificates().shown().containsKey("n4"));
             assertThat(greeting(cluster, copy, "n1")).contains(EVICTED);
         }
+    }
+
+    private static boolean refuses(TestCluster cluster, Path copy, String node) throws IOException {
+        return cluster.image(node).certificates().revoked().size() == 1
+                && greeting(cluster, copy, node).contains(EVICTED);
     }
 
     /// What a node says first to one that shows a copy of a certificate.

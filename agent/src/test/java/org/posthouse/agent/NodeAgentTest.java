@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
-import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Reply;
 import org.posthouse.support.Replay;
 
@@ -61,8 +60,9 @@ class NodeAgentTest {
             cluster.deliver("vs1", "while-gone");
             cluster.start(wiped);
             cluster.awaitWhole(ALL);
-            Node again = cluster.image().nodes().get(wiped);
-            assertThat(again.incarnation()).isGreaterThan(1);
+            cluster.await(
+                    "the wiped node to have a new incarnation",
+                    () -> cluster.image().nodes().get(wiped).incarnation() > 1);
             cluster.await("the wiped node votes in the cluster group again", () -> {
                 ClusterImage image = cluster.image();
                 return image.clusterGroup().change().isEmpty()

@@ -189,7 +189,7 @@ class NodeRecoveryTest {
                                     .nodes()
                                     .get("n1")
                                     .up());
-            cluster.deliver("vs1", "new");
+            cluster.deliver(List.of("n1"), "vs1", "new"); // the old cluster would take it too
             assertThat(cluster.image("n1").nodes().keySet()).containsExactly("n1");
             assertThat(cluster.image("n1")
                             .virtualServers()

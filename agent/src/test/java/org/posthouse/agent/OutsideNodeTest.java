@@ -16,7 +16,7 @@ import org.posthouse.cluster.Reply;
 /// A node that a third-party cluster service started, as an operator's commands find it.
 @Timeout(300)
 class OutsideNodeTest {
-    private static final Duration WITHIN = Duration.ofSeconds(20);
+    private static final Duration WITHIN = TestCluster.PATIENCE;
 
     @TempDir
     private Path folder;

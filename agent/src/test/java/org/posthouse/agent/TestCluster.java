@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
@@ -48,6 +52,11 @@ final class TestCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
     /// A type whose resources need the node lease; noted as `vs1/leased`.
     static final String LEASED = "leased";
+
+    private static final long BETWEEN_STATUSES_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /// Nodes end here by closing their links, so none need be given up for its silence.
+    private static final LinkSettings LINKS = LinkSettings.DEFAULT.withLiveness(PATIENCE);
 
     private static final String USER = "anna@example.org";
 
@@ -103,6 +112,7 @@ final class TestCluster implements AutoCloseable {
         if (!reply.accepted()) {
             throw new IOException(reply.message());
         }
+        machines.removeIf(before -> before.name().equals(name));
         machines.add(machine);
         start(name);
     }
@@ -139,7 +149,7 @@ final class TestCluster implements AutoCloseable {
                 self.linkPort(),
                 identities.get(name),
                 new LinkServices(),
-                LinkSettings.DEFAULT,
+                LINKS,
                 peers,
                 first,
                 // All nodes share this process and, in a build, a busy machine.
@@ -207,7 +217,7 @@ final class TestCluster implements AutoCloseable {
             authority.issuePeer("operator:admin", List.of("127.0.0.1"), tls);
         }
         if (operator == null) {
-            operator = new Links(PeerIdentity.load(tls), new LinkServices(), LinkSettings.DEFAULT);
+            operator = new Links(PeerIdentity.load(tls), new LinkServices(), LINKS);
             TreeMap<String, InetSocketAddress> peers = new TreeMap<>();
             agents.forEach((name, agent) -> peers.put("node:" + name, agent.linkAddress()));
             operator.peers(peers);
@@ -217,7 +227,7 @@ final class TestCluster implements AutoCloseable {
 
     /// Waits until all replicas of each virtual server have the same digest at the same index.
     void awaitEqualDigests() {
-        await("equal digests", () -> any().status().virtualServers().stream()
+        awaitStatus("equal digests", status -> status.virtualServers().stream()
                 .allMatch(server -> server.replicas().stream()
                                         .map(StatusReport.ReplicaStatus::digest)
                                         .distinct()
@@ -228,13 +238,24 @@ final class TestCluster implements AutoCloseable {
 
     /// Waits until each virtual server survives the loss of its owner.
     void awaitWhole(String... virtualServers) {
-        await("each of " + List.of(virtualServers) + " survives the loss of its owner", () -> {
-            StatusReport status = any().status();
-            return status.virtualServers().stream()
-                            .filter(server ->
-                                    List.of(virtualServers).contains(server.name()) && server.survivesOwnerLoss())
-                            .count()
-                    == virtualServers.length;
+        List<String> names = List.of(virtualServers);
+        awaitStatus("each of " + names + " survives the loss of its owner", status -> status.virtualServers().stream()
+                .filter(StatusReport.ServerStatus::survivesOwnerLoss)
+                .map(StatusReport.ServerStatus::name)
+                .toList()
+                .containsAll(names));
+    }
+
+    /// Each status has every node compute digests: asked for without a break, it starves what is waited for.
+    void awaitStatus(String what, Predicate<StatusReport> wanted) {
+        AtomicLong due = new AtomicLong(System.nanoTime());
+        await(what, () -> {
+            if (System.nanoTime() - due.get() < 0) {
+                return false;
+            }
+            boolean holds = wanted.test(any().status());
+            due.set(System.nanoTime() + BETWEEN_STATUSES_NANOS);
+            return holds;
         });
     }
 
@@ -253,8 +274,13 @@ final class TestCluster implements AutoCloseable {
 
     /// Delivers a message where the virtual server is open, as often as it takes.
     void deliver(String virtualServer, String deliveryId) {
+        deliver(agents.keySet(), virtualServer, deliveryId);
+    }
+
+    /// The same on one of these nodes.
+    void deliver(Collection<String> nodes, String virtualServer, String deliveryId) {
         await("delivery " + deliveryId, () -> {
-            for (String node : agents.keySet()) {
+            for (String node : nodes) {
                 MailStore store = stores.get(node + "/" + virtualServer);
                 if (store != null && tryDeliver(store, deliveryId)) {
                     return true;

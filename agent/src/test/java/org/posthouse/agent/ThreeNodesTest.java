@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -63,10 +62,12 @@ class ThreeNodesTest {
             Reply added = client.submit(new Command.AddUser(user, "hash", Optional.empty(), 0), TestCluster.PATIENCE);
             assertThat(added.accepted()).as(added.message()).isTrue();
             assertThat(added.values().get("virtual-server")).isIn("vs1", "vs2");
-            assertThat(client.image(Duration.ofSeconds(10)).directory().users()).containsKey(user);
-            assertThat(client.status().virtualServers())
-                    .hasSize(2)
-                    .allMatch(StatusReport.ServerStatus::survivesOwnerLoss);
+            assertThat(client.image(TestCluster.PATIENCE).directory().users()).containsKey(user);
+            // A heartbeat that is late shows in a status.
+            cluster.await(node + " to say that both are whole", () -> client.status().virtualServers().stream()
+                    .map(StatusReport.ServerStatus::survivesOwnerLoss)
+                    .toList()
+                    .equals(List.of(true, true)));
             Reply twice = client.submit(new Command.AddUser(user, "hash", Optional.empty(), 0), TestCluster.PATIENCE);
             assertThat(twice.accepted()).isFalse();
             assertThat(twice.message()).contains("exists already");

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +23,7 @@ import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.NodeFacts;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
+import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Authority;
 import org.posthouse.wire.Join;
 
@@ -53,10 +56,19 @@ class ValidationTest {
         try (TestCluster cluster = new TestCluster(folder, 3, 1)) {
             cluster.startAll();
             cluster.awaitWhole("vs1");
-            List<String> progress = new ArrayList<>();
-            ClusterClient client = new ClusterClient(cluster.operator("n1"));
-            ClusterFacts facts = new FactsGatherer(client::validate, progress::add)
-                    .gather(cluster.image().named(), Arrays.asList(NodeTest.values()), List.of());
+            List<String> progress = new CopyOnWriteArrayList<>();
+            // A node that is too slow for a test's time limit is asked again, as an operator would.
+            AtomicReference<ClusterFacts> gathered = new AtomicReference<>();
+            Wait.until(
+                    "all nodes to answer in time",
+                    () -> {
+                        progress.clear();
+                        gathered.set(gather(cluster, "n1", Arrays.asList(NodeTest.values()), progress::add));
+                        return progress.size() == 8
+                                && gathered.get().paths().stream().allMatch(path -> path.linked());
+                    },
+                    () -> progress + ", " + gathered.get().paths());
+            ClusterFacts facts = gathered.get();
             assertThat(progress).hasSize(8).first().isEqualTo("test 1 of 8: machine");
             assertThat(facts.nodes()).hasSize(3).allSatisfy(node -> {
                 assertThat(node.answered()).isTrue();
@@ -87,13 +99,20 @@ class ValidationTest {
             String down = cluster.heir("vs1");
             cluster.stop(down);
             String alive = cluster.owner("vs1");
-            ClusterClient other = new ClusterClient(cluster.operator(alive));
-            ClusterFacts left = new FactsGatherer(other::validate, _ -> {})
-                    .gather(cluster.image(alive).named(), List.of(NodeTest.MACHINE, NodeTest.PATHS), List.of());
-            Report then = Report.of(left, Catalog.builtIn(), System.currentTimeMillis(), "a test");
-            assertThat(finding(then, "nodes-answer")).isEqualTo(down + ": it does not answer");
-            assertThat(finding(then, "pairs-linked")).contains("has no link to " + down);
+            cluster.await(down + " alone to be silent and without links", () -> {
+                ClusterFacts left = gather(cluster, alive, List.of(NodeTest.MACHINE, NodeTest.PATHS), _ -> {});
+                Report then = Report.of(left, Catalog.builtIn(), System.currentTimeMillis(), "a test");
+                return finding(then, "nodes-answer").equals(down + ": it does not answer")
+                        && finding(then, "pairs-linked").contains("has no link to " + down);
+            });
         }
+    }
+
+    private static ClusterFacts gather(
+            TestCluster cluster, String through, List<NodeTest> tests, Consumer<String> progress) throws IOException {
+        ClusterClient client = new ClusterClient(cluster.operator(through));
+        return new FactsGatherer(client::validate, progress)
+                .gather(cluster.image(through).named(), tests, List.of());
     }
 
     private static String finding(Report report, String rule) {

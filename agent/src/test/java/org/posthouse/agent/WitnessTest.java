@@ -16,8 +16,8 @@ class WitnessTest {
     @TempDir
     private Path folder;
 
-    private static ReplicaStatus witness(TestCluster cluster) {
-        return cluster.any().status().virtualServers().getFirst().replicas().stream()
+    private static ReplicaStatus witness(StatusReport status) {
+        return status.virtualServers().getFirst().replicas().stream()
                 .filter(replica -> replica.node().equals("w1"))
                 .findFirst()
                 .orElseThrow();
@@ -33,8 +33,10 @@ class WitnessTest {
             for (int i = 0; i < 5; i++) {
                 cluster.deliver("vs1", "one-" + i);
             }
-            assertThat(witness(cluster).role()).isEqualTo("witness");
-            assertThat(witness(cluster).keptEntries()).isPositive();
+            cluster.awaitStatus(
+                    "w1 to be a witness that keeps entries",
+                    status -> witness(status).role().equals("witness")
+                            && witness(status).keptEntries() > 0);
 
             String owner = cluster.owner("vs1");
             cluster.stop(owner);
