@@ -2,6 +2,7 @@ package org.posthouse.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -24,6 +25,9 @@ import org.posthouse.testkit.Wait;
 /// Outside programs: real processes, started, watched, ended, and not left behind.
 @Timeout(180)
 class ProgramTest {
+    /// Of a lease that is asked for once more, and is over then.
+    private static final long LAST_MILLIS = 1;
+
     @TempDir
     private Path folder;
 
@@ -46,7 +50,7 @@ class ProgramTest {
                 new LocalStore("vs1", new StoreNames(() -> DirectoryImage.EMPTY, () -> DirectoryImage.EMPTY)),
                 type.facts().completed(properties),
                 reported::add,
-                lease::get,
+                () -> lease.getAndUpdate(left -> left == LAST_MILLIS ? 0 : left),
                 new Upkeep(),
                 List::of));
         opened.add(resource);
@@ -138,10 +142,14 @@ class ProgramTest {
 
     @Test
     void oneThatEndsByItselfIsNotAlive() throws Exception {
-        ResourceType.Resource web = open("sleep 1; exit 3");
+        Path flag = folder.resolve("end");
+        ResourceType.Resource web = open("while [ ! -e " + flag + " ]; do sleep 0.05; done; exit 3");
         web.online();
+        Files.createFile(flag);
         await("its end", () -> !web.looksAlive());
-        assertThatThrownBy(() -> open("echo broken; exit 3").online()).hasMessageContaining("ended with status 3");
+        // One that gets no processor in its first moments passes for started.
+        await("a start that fails", () -> String.valueOf(catchThrowable(open("echo broken; exit 3")::online))
+                .contains("ended with status 3"));
     }
 
     @Test
@@ -170,10 +178,9 @@ class ProgramTest {
     @Test
     void itEndsWithTheLeaseThoughNobodyTakesItOffline() throws Exception {
         ResourceType.Resource web = open("sleep 1000");
-        lease.set(400);
         web.online();
         ProcessHandle process = process();
-        lease.set(0);
+        lease.set(LAST_MILLIS);
         await("its end", () -> !alive(process.pid()));
         await("the end of its guard, a moment later", () -> !web.looksAlive());
         assertThatThrownBy(web::online).hasMessageContaining("does not hold the node lease");

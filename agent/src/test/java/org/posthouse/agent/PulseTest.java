@@ -76,8 +76,8 @@ class PulseTest {
                 "00c0ffee",
                 links,
                 () -> {
-                    made.incrementAndGet();
-                    return new Facts.Heartbeat("n1", 1, 7, 0, groups, 2, new LeaseWord(0, new TreeMap<>()));
+                    long number = made.incrementAndGet(); // told as its age
+                    return new Facts.Heartbeat("n1", 1, 7, number, groups, 2, new LeaseWord(0, new TreeMap<>()));
                 },
                 () -> known,
                 _ -> new TreeMap<>());
@@ -141,10 +141,17 @@ class PulseTest {
     @Test
     void withoutACoordinatorAllHearEachHeartbeat() throws Exception {
         known = Optional.empty();
-        hear(other, 3);
-        coordinator.heard.clear();
-        hear(other, 10);
-        assertThat(coordinator.heard.size()).isLessThan(20);
+        long first = made.get() + 1;
+
+        List<Long> heard = new ArrayList<>();
+        while (heard.size() < 4) {
+            long number = other.next().processAgeMillis();
+            if (number >= first) {
+                heard.add(number - first);
+            }
+        }
+
+        assertThat(heard).containsExactly(0L, 1L, 2L, 3L);
     }
 
     @Test

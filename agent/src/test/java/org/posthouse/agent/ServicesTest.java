@@ -74,8 +74,9 @@ class ServicesTest {
 
         @Override
         public void online() {
+            CountDownLatch latch = hangs; // read first: a test changes it once it sees the step
             happened.add(name + " online");
-            hang(hangs);
+            hang(latch);
             if (refuses) {
                 throw new IllegalStateException("told to fail");
             }
@@ -83,8 +84,9 @@ class ServicesTest {
 
         @Override
         public void offline() {
+            CountDownLatch latch = hangs;
             happened.add(name + " offline");
-            hang(hangs);
+            hang(latch);
         }
 
         @Override
