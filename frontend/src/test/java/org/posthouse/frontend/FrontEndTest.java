@@ -105,7 +105,7 @@ class FrontEndTest {
     }
 
     private void startFrontEnd() throws IOException {
-        startFrontEnd(Duration.ofSeconds(10));
+        startFrontEnd(Wait.PATIENCE);
     }
 
     private TestClient connect() throws IOException {
@@ -277,11 +277,12 @@ class FrontEndTest {
 
     @Test
     void anUnknownUserIsRefusedAfterAPasswordCheckLikeAnybody() throws Exception {
+        n2.stop(); // it would be asked too if n1 were slow
         startFrontEnd();
         TestClient client = connect();
         client.send("a1 LOGIN nobody@example.org secret");
         client.expect("a1 NO [AUTHENTICATIONFAILED]");
-        assertThat(n1.verified.size() + n2.verified.size()).isOne();
+        assertThat(n1.verified.size()).isOne();
     }
 
     @Test
@@ -494,7 +495,7 @@ class FrontEndTest {
         n1.passwordChecked = new CompletableFuture<>();
         n1.tell("vs1 1-10 n1");
         startFrontEnd(Duration.ofSeconds(2));
-        Wait.until("a link to n1", () -> frontEnd.status().nodes().get("n1"));
+        Wait.until("the route", () -> !frontEnd.status().routes().isEmpty());
         TestClient client = connect();
         client.send("a1 LOGIN user1@example.org secret");
         assertThat(n1.logins.poll(60, TimeUnit.SECONDS)).isNotNull();

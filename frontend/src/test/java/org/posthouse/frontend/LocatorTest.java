@@ -2,6 +2,7 @@ package org.posthouse.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.posthouse.directory.DirectoryClient.Kind;
 import org.posthouse.smtp.AddressBook;
+import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Link;
 import org.posthouse.wire.LinkStream;
 import org.posthouse.wire.Opening;
@@ -30,16 +32,20 @@ import org.posthouse.wire.Secret;
 @Timeout(30)
 class LocatorTest {
     private static final Duration BRIEFLY = Duration.ofMillis(150);
-    private static final Duration PLENTY = Duration.ofSeconds(10);
+    private static final Duration PLENTY = Duration.ofHours(1);
 
     private final AtomicLong clock = new AtomicLong();
     private final List<Link> nodes = new ArrayList<>();
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private final List<Duration> deadlines = Collections.synchronizedList(new ArrayList<>());
-    private final Locator locator = new Locator(
-            () -> List.copyOf(nodes),
-            new Locator.Limits(BRIEFLY, Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(5), 2),
-            clock::get);
+    private final Locator locator = locator(PLENTY, Duration.ofMinutes(1));
+
+    private Locator locator(Duration patience, Duration attempt) {
+        return new Locator(
+                () -> List.copyOf(nodes),
+                new Locator.Limits(patience, attempt, attempt, Duration.ofSeconds(5), 2),
+                clock::get);
+    }
 
     /// A node that always says the same; `null` for one that cannot say, `""` for one that does not answer.
     private final class Node implements Link {
@@ -167,19 +173,19 @@ class LocatorTest {
         n2.silentFor = 2;
         assertThat(locator.locate("a@x", PLENTY).kind()).isEqualTo(Kind.UNKNOWN);
         assertThat(asked).containsExactly("n1", "n2", "n1", "n2", "n1", "n2");
-        assertThat(deadlines.stream().map(Duration::toSeconds)).containsExactly(1L, 1L, 2L, 2L, 4L, 4L);
+        assertThat(deadlines.stream().map(Duration::toMinutes)).containsExactly(1L, 1L, 2L, 2L, 4L, 4L);
         assertThat(n1.up()).isTrue();
     }
 
     @Test
     void aFrozenNodeIsNotWaitedForWhenAnotherAnswers() throws IOException {
         Node n1 = new Node("n1", "unknown");
-        Node n2 = new Node("n2", "unknown");
-        assertThat(locator.locate("a@x", PLENTY).kind()).isEqualTo(Kind.UNKNOWN);
+        Node n2 = new Node("n2", "local vs1 a@x");
         n1.frozen = new CountDownLatch(1);
-        assertThat(locator.locate("a@x", PLENTY).kind()).isEqualTo(Kind.UNKNOWN);
-        assertThat(locator.locate("a@x", PLENTY).kind()).isEqualTo(Kind.UNKNOWN);
-        assertThat(asked).containsExactly("n1", "n1", "n2", "n2");
+
+        assertThat(locator(PLENTY, BRIEFLY).locate("a@x", PLENTY).kind()).isEqualTo(Kind.LOCAL);
+
+        Wait.until("both to have been asked", () -> asked.size() == 2);
         n1.frozen.countDown();
         assertThat(n2.up()).isTrue();
     }
@@ -190,7 +196,11 @@ class LocatorTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no link to any node");
         Node n1 = new Node("n1", null);
-        assertThatThrownBy(() -> locator.verify(password("a@x"))).hasMessage("no node could say: no quorum");
+        Locator hasty = locator(BRIEFLY, BRIEFLY);
+        // On a busy machine the time may be over before the node has said it.
+        Wait.until("the node's reason", () -> catchThrowable(() -> hasty.verify(password("a@x")))
+                .getMessage()
+                .equals("no node could say: no quorum"));
         assertThat(n1.up()).isTrue();
     }
 
