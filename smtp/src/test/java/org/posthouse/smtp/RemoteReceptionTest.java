@@ -339,7 +339,7 @@ class RemoteReceptionTest {
         // The owner that we were told of does not have it (any more).
         assertThat(reception(HASTY).recipient("", "cid@example.org", 0))
                 .isEqualTo(new RecipientAnswer.Refused(Answer.NO_OWNER));
-        assertThat(reception(HASTY).recipient("", "all@example.org", 0))
+        assertThat(patient.recipient("", "all@example.org", 0))
                 .as("all or none")
                 .isEqualTo(new RecipientAnswer.Refused(Answer.OVER_QUOTA));
         store.open = false;
@@ -505,9 +505,9 @@ class RemoteReceptionTest {
         // cid is on vs2, which is not on these nodes: nothing is taken in by vs1 in its place.
         assertThat(deliver(HASTY, spread("d1", CID)).temporary()).isTrue();
         assertThat(store.enqueued).isEmpty();
-        assertThat(deliver(HASTY, spread("d2", "ann@example.org")).positive()).isTrue();
+        assertThat(deliver(PATIENT, spread("d2", "ann@example.org")).positive()).isTrue();
         // The directory does not say where the sender is: the first recipient's does.
-        assertThat(deliver(HASTY, spread("d3", "later@example.org")).positive()).isTrue();
+        assertThat(deliver(PATIENT, spread("d3", "later@example.org")).positive()).isTrue();
         assertThat(store.enqueued).hasSize(2);
     }
 
