@@ -20,6 +20,7 @@ import org.posthouse.dns.MailDns;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
+import org.posthouse.testkit.Wait;
 
 /// One try at servers that behave in every way there is.
 @Timeout(60)
@@ -332,11 +333,13 @@ class OutsideTest extends OutsideFixture {
         ScriptedServer server = server("127.0.0.2", at("x", ""));
         for (int code : List.of(2, 5, -1)) { // SERVFAIL, REFUSED, silence
             try (ScriptedNames broken = new ScriptedNames().failing("far.example", code)) {
-                DnsClient alone = new DnsClient(() -> List.of(broken.address()), Duration.ofMillis(200));
+                Duration patience = code < 0 ? Duration.ofMillis(50) : LONG;
+                DnsClient alone = new DnsClient(() -> List.of(broken.address()), patience);
                 assertThat(alone.exchanges("far.example")).isInstanceOf(MailDns.Answer.Failed.class);
-                DnsClient both = new DnsClient(() -> List.of(broken.address(), names.address()), LONG.dividedBy(20));
-                assertThat(both.exchanges("far.example"))
-                        .isEqualTo(new MailDns.Answer.Found<>(List.of(new MailDns.Exchange(10, "mx1.far.example"))));
+                DnsClient both = new DnsClient(() -> List.of(broken.address(), names.address()), patience);
+                var found = new MailDns.Answer.Found<>(List.of(new MailDns.Exchange(10, "mx1.far.example")));
+                // The good one has as little time as the silent one.
+                Wait.until("the answer of the other", () -> found.equals(both.exchanges("far.example")));
             }
         }
         names.failing("far.example", 2);
