@@ -11,6 +11,7 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Listener;
 
 /// COMPRESS=DEFLATE (RFC 4978).
@@ -82,8 +83,8 @@ class CompressTest {
             assertThat(other.answer("b1 COMPRESS DEFLATE")).startsWith("b1 NO [LIMIT]");
             client.answer("a1 LOGOUT");
             assertThatThrownBy(client::rest).isInstanceOf(EOFException.class);
+            Wait.until("its place", () -> other.answer("b2 COMPRESS DEFLATE").startsWith("b2 OK"));
         }
-        compressed().close();
     }
 
     /// 130 MB of one line in 130 kB: inflated piece by piece, it is a line that is far too long like any other.

@@ -9,10 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,8 +54,8 @@ class PatienceTest {
     @Test
     void anAddressHasOnlySoManyConnections() throws IOException {
         start(ImapAccess.DEFAULT, Listener.Limits.DEFAULT.connections(10, 2));
-        try (TalkingClient _ = new TalkingClient(server.address());
-                TalkingClient _ = new TalkingClient(server.address());
+        try (TalkingClient _ = TalkingClient.loggedIn(server, USER);
+                TalkingClient _ = TalkingClient.loggedIn(server, USER);
                 TalkingClient third = new TalkingClient(server.address())) {
             assertThat(third.line()).startsWith("* BYE");
         }
@@ -122,16 +120,16 @@ class PatienceTest {
     }
 
     /// One byte now and then: no silence is long, and still it ends.
-    private void dribble(TalkingClient client, String text) throws IOException {
-        try {
-            for (int i = 0; server.server().sessions() > 0; i++) {
-                client.say(
-                        text.substring(i % text.length(), i % text.length() + 1).getBytes(ISO_8859_1));
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+    private void dribble(TalkingClient client, String text) {
+        AtomicInteger said = new AtomicInteger();
+        Wait.until("the dribbler to be cut", () -> {
+            try {
+                client.say(new byte[] {(byte) text.charAt(said.getAndIncrement() % text.length())});
+            } catch (IOException _) {
+                // The server has closed, and counts the session out next.
             }
-        } catch (IOException _) {
-            // the server has closed
-        }
+            return server.server().sessions() == 0;
+        });
     }
 
     @Test
@@ -139,7 +137,8 @@ class PatienceTest {
         start(ImapAccess.DEFAULT.times(Duration.ofMillis(300), LONG, 1_024), Listener.Limits.DEFAULT);
         try (TalkingClient client = new TalkingClient(server.address())) {
             client.line();
-            dribble(client, "a NOOP\r\n");
+            // So slowly that the limit on commands is not what ends it.
+            dribble(client, "a".repeat(60) + " NOOP\r\n");
         }
         assertThat(server.server().sessions()).isZero();
     }
