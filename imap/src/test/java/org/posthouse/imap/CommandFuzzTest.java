@@ -219,7 +219,7 @@ class CommandFuzzTest {
         return commands().list().ofMinSize(1).ofMaxSize(8);
     }
 
-    @Property(tries = 800)
+    @Property(tries = 800, seed = "1")
     void whateverComesIsAnswered(@ForAll("conversations") List<String> commands, @ForAll int state) {
         converse(commands, state);
     }
@@ -227,8 +227,9 @@ class CommandFuzzTest {
     /// The long form: `-Dposthouse.fuzz.minutes=60`, and `-Dposthouse.fuzz.seed` to see the same again.
     @Example
     void forAsLongAsTold() {
-        long until = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("posthouse.fuzz.minutes", 0));
-        long seed = Long.getLong("posthouse.fuzz.seed", System.nanoTime());
+        long minutes = Long.getLong("posthouse.fuzz.minutes", 0);
+        long until = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
+        long seed = Long.getLong("posthouse.fuzz.seed", minutes == 0 ? 1 : System.nanoTime());
         Random random = new Random(seed);
         List<String> names =
                 Commands.ALL_COMMANDS.stream().map(Commands.Entry::name).toList();

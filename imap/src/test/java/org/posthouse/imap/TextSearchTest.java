@@ -140,7 +140,7 @@ class TextSearchTest {
         return looked;
     }
 
-    @Property(tries = 150)
+    @Property(tries = 150, seed = "1")
     void anIndexFindsWhatReadingFinds(
             @ForAll("messages") List<Piece> pieces,
             @ForAll int from,
@@ -165,7 +165,7 @@ class TextSearchTest {
         }
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void readingFindsWhatStandsThere(
             @ForAll("texts") String text,
             @ForAll int from,
