@@ -47,7 +47,17 @@ class LinkLossTest {
 
     @BeforeEach
     void start() throws IOException {
-        pair = new LinkPair(folder, LinkSettings.DEFAULT.withLiveness(LIVENESS));
+        start("patient", SOON);
+    }
+
+    /// Only for tests of silence: on a busy machine such a link may be lost at any time.
+    private void giveUpSoon() throws IOException {
+        pair.close();
+        start("impatient", LIVENESS);
+    }
+
+    private void start(String name, Duration liveness) throws IOException {
+        pair = new LinkPair(folder.resolve(name), LinkSettings.DEFAULT.withLiveness(liveness));
         pair.links.listen(new LinkListener() {
             @Override
             public void up(Link link) {
@@ -157,6 +167,7 @@ class LinkLossTest {
 
     @Test
     void aPeerThatOnlyStopsTalkingIsGivenUp() throws Exception {
+        giveUpSoon();
         // A relay that from some moment on passes nothing on, as a frozen machine or a cut cable would.
         try (StallingRelay relay = new StallingRelay(pair.server.address())) {
             pair.links.peers(Map.of("node:n1", relay.address()));
@@ -206,6 +217,7 @@ class LinkLossTest {
 
     @Test
     void anIdleLinkStays() throws Exception {
+        giveUpSoon();
         try (StallingRelay relay = new StallingRelay(pair.server.address())) {
             pair.links.peers(Map.of("node:n1", relay.address()));
             Link link = pair.links.await("node:n1", SOON);
@@ -320,6 +332,7 @@ class LinkLossTest {
 
     @Test
     void halfAFrameAndThenNothingIsGivenUp() throws Exception {
+        giveUpSoon();
         try (SSLSocket socket = connect(pair.frontEnd.context())) {
             socket.getOutputStream().write(bytes(Frame.hello(1_000)));
             socket.getOutputStream().write(new byte[] {6, 0, 0});

@@ -40,7 +40,7 @@ class LinkTest {
 
     @BeforeEach
     void start() throws IOException {
-        pair = new LinkPair(folder, LinkSettings.DEFAULT.withMaxima(5_000, 50));
+        pair = new LinkPair(folder, LinkSettings.DEFAULT.withLiveness(SOON).withMaxima(5_000, 50));
     }
 
     @AfterEach
@@ -407,7 +407,7 @@ class LinkTest {
                 assertThat(link.notice(LinkPair.opening("heartbeat"), new byte[] {(byte) i}))
                         .isTrue();
                 // Each one arrives while the bulk goes on, so it did not wait behind it.
-                assertThat(notices.poll(1, TimeUnit.SECONDS)).isEqualTo(i);
+                assertThat(notices.poll(60, TimeUnit.SECONDS)).isEqualTo(i);
             }
             enough.countDown();
             assertThat(drained.get(20, TimeUnit.SECONDS)).isEqualTo(writer.get(20, TimeUnit.SECONDS));

@@ -62,7 +62,7 @@ class RenewalTest {
             Link link = links.await("node:n1", LinkPair.SOON);
             Wait.until("the end of the first certificate", () -> Instant.now().isAfter(end));
             assertThat(link.up()).isTrue();
-            assertThat(short1.certificate().expires()).isAfter(end);
+            Wait.until("the next one", () -> short1.certificate().expires().isAfter(end));
             pair.restartServer();
             Wait.until("a link anew", () -> !pair.server.links().isEmpty());
             assertThat(pair.server.links().getFirst().certificate()).isEqualTo(short1.certificate());
@@ -104,7 +104,7 @@ class RenewalTest {
     @Test
     void nodesWaitForNodesOfAnEarlierRelease() throws Exception {
         offer(() -> Optional.of("not yet"));
-        PeerIdentity n2 = issued("node:n2", SHORT);
+        PeerIdentity n2 = issued("node:n2", Duration.ofDays(1));
         try (Links links = new Links(n2, new LinkServices(), LinkSettings.DEFAULT)) {
             links.peers(Map.of("node:n1", pair.server.address()));
             Link link = links.await("node:n1", LinkPair.SOON);
