@@ -186,7 +186,7 @@ class MembershipTest {
 
     @Test
     void aWipedMemberComesBackUnderTheNextIncarnation() throws Exception {
-        try (TestCluster cluster = new TestCluster(folder).formed(3)) {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
             Node a = cluster.leader();
             Node b = cluster.others(a).get(0);
             Node c = cluster.others(a).get(1);
@@ -205,7 +205,7 @@ class MembershipTest {
 
     @Test
     void refusesWhatIsNotAllowed() throws Exception {
-        try (TestCluster cluster = new TestCluster(folder).formed(3)) {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
             Node a = cluster.leader();
             Node b = cluster.others(a).get(0);
             Node c = cluster.others(a).get(1);
@@ -298,7 +298,7 @@ class MembershipTest {
 
     @Test
     void leadershipIsHandedOverUnderLoadWithoutLoss() throws Exception {
-        try (TestCluster cluster = new TestCluster(folder).formed(3)) {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
             Node a = cluster.leader();
             Node b = cluster.others(a).get(0);
             List<String> acknowledged = new ArrayList<>();

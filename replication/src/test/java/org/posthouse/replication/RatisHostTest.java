@@ -106,7 +106,7 @@ class RatisHostTest {
 
     @Test
     void aFollowerRefusesProposalsAndConfirmations() throws IOException {
-        try (TestCluster cluster = new TestCluster(folder).formed(3)) {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3)) {
             Node leader = cluster.leader();
             Node follower = cluster.others(leader).getFirst();
             assertThat(kindOf(() -> follower.propose("x"))).isEqualTo(Kind.NOT_LEADER);

@@ -218,6 +218,12 @@ final class TestCluster implements AutoCloseable {
         this.root = root;
     }
 
+    /// For a test in which the leader is never lost, so that longer timeouts cost nothing.
+    TestCluster calm() {
+        limits = CALM;
+        return this;
+    }
+
     Node add(String name) throws IOException {
         tls.putIfAbsent(name, Optional.empty());
         Node node = new Node(name);
