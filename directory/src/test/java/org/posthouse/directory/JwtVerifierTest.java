@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.OidcProvider;
@@ -44,11 +44,11 @@ class JwtVerifierTest {
     @TempDir
     Path folder;
 
-    private KeyPair rsa;
-    private KeyPair ec;
+    private static KeyPair rsa;
+    private static KeyPair ec;
 
-    @BeforeEach
-    void keys() throws GeneralSecurityException {
+    @BeforeAll
+    static void keys() throws GeneralSecurityException {
         rsa = rsa(2048);
         KeyPairGenerator curve = KeyPairGenerator.getInstance("EC");
         curve.initialize(new ECGenParameterSpec("secp256r1"));
