@@ -68,8 +68,7 @@ class OwnFolderTest {
     void processesOfASampleClusterWriteForTheirOwnerOnly() throws IOException {
         ProcessHandle process = Processes.start(
                 folder,
-                List.of("-XX:+UseSerialGC", "-XX:ErrorFile=/dev/null", "-Xlog:gc:" + folder + "/gc.log"),
-                List.of());
+                List.of("-XX:+UseSerialGC", "-Xlog:gc:" + folder + "/gc.log", "-version"), List.of());
         Wait.until("the end of the process", () -> !process.isAlive());
         assertThat(permissions(folder.resolve("gc.log"))).isEqualTo("rw-------");
     }
