@@ -21,8 +21,20 @@ class PrecedenceTest {
         public static void main(String[] arguments) throws IOException {
             Precedence.take();
             try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
-                List<String> nice = threads.map(Started::nice).distinct().toList();
+                List<String> nice = threads.filter(thread -> !waitsForRenice(thread))
+                        .map(Started::nice)
+                        .distinct()
+                        .toList();
                 System.out.println(nice);
+            }
+        }
+
+        /// The JVM starts that thread while `renice` runs, so it has either value.
+        private static boolean waitsForRenice(Path thread) {
+            try {
+                return Files.readString(thread.resolve("comm")).startsWith("process reaper");
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
             }
         }
 
