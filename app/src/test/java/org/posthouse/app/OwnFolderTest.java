@@ -67,8 +67,7 @@ class OwnFolderTest {
     @Test
     void processesOfASampleClusterWriteForTheirOwnerOnly() throws IOException {
         ProcessHandle process = Processes.start(
-                folder,
-                List.of("-XX:+UseSerialGC", "-Xlog:gc:" + folder + "/gc.log", "-version"), List.of());
+                folder, List.of("-XX:+UseSerialGC", "-Xlog:gc:" + folder + "/gc.log", "-version"), List.of());
         Wait.until("the end of the process", () -> !process.isAlive());
         assertThat(permissions(folder.resolve("gc.log"))).isEqualTo("rw-------");
     }

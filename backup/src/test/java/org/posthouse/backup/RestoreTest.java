@@ -177,10 +177,11 @@ class RestoreTest extends WithBackup {
         node.append(ANN, "INBOX", "first");
         node.append(ANN, "INBOX", noise(1100));
         backUp();
-        node.beforeEachRequest = () -> node.store().mailbox(ANN, "Restore in progress").ifPresent(staging -> {
-            node.beforeEachRequest = () -> {};
-            node.execute(new Action.Delete(ANN, staging.name()));
-        });
+        node.beforeEachRequest =
+                () -> node.store().mailbox(ANN, "Restore in progress").ifPresent(staging -> {
+                    node.beforeEachRequest = () -> {};
+                    node.execute(new Action.Delete(ANN, staging.name()));
+                });
         assertThatThrownBy(() -> restoreFolder("INBOX", Request.Place.IN_PLACE)).hasMessageContaining("again");
         assertThat(node.rows(ANN, "INBOX")).hasSize(2);
     }

@@ -122,8 +122,8 @@ final class DeletedMailTest {
     void aRestoreInPlaceLeavesDeletedMailRecoverable() throws IOException {
         expunged("INBOX", "newer than the backup", "never wanted back");
         Action.Appended old = append("INBOX", "replaced");
-        at.run(new Action.Restore(new RestoreStep.Install(
-                at.create("Filled"), "INBOX", "", Acl.NONE, 0, old.mailboxId(), old.uids())));
+        at.run(new Action.Restore(
+                new RestoreStep.Install(at.create("Filled"), "INBOX", "", Acl.NONE, 0, old.mailboxId(), old.uids())));
         minutes(70);
         assertThat(listed()).containsExactly("INBOX:newer than the backup", "INBOX:never wanted back");
         assertThat(bodies()).isEqualTo(2);
@@ -143,7 +143,8 @@ final class DeletedMailTest {
             at.run(new Action.Create(user, names.getFirst(), ""));
             for (String name : names) {
                 var message = new Action.NewMessage(StoreFixture.inline("a"), Flags.NONE, StoreFixture.stamp(77));
-                long id = at.run(new Action.Append(user, name, List.of(message))).mailboxId();
+                long id =
+                        at.run(new Action.Append(user, name, List.of(message))).mailboxId();
                 at.run(new Action.SetAcl(id, "boss@example.org", Action.Change.ADD, read));
                 at.run(new Action.Delete(user, name));
             }

@@ -507,7 +507,8 @@ class RemoteReceptionTest {
         assertThat(store.enqueued).isEmpty();
         assertThat(deliver(PATIENT, spread("d2", "ann@example.org")).positive()).isTrue();
         // The directory does not say where the sender is: the first recipient's does.
-        assertThat(deliver(PATIENT, spread("d3", "later@example.org")).positive()).isTrue();
+        assertThat(deliver(PATIENT, spread("d3", "later@example.org")).positive())
+                .isTrue();
         assertThat(store.enqueued).hasSize(2);
     }
 
