@@ -2,6 +2,7 @@ package org.posthouse.backup;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.slf4j.LoggerFactory;
 /// mostly garbage: so backups heal, and deleted mail frees its space.
 final class BackupRun implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
 
     final PackWriter mail;
     final PackWriter index;
@@ -34,7 +36,7 @@ final class BackupRun implements Closeable {
         this.repository = repository;
         this.catalog = catalog;
         this.report = report;
-        id = Stream.iterate(now, time -> time.plusSeconds(1))
+        id = Stream.iterate(notBeforeNewest(catalog, now), time -> time.plusSeconds(1))
                 .map(Point.TIME::format)
                 .filter(free -> !catalog.points().containsKey(free)
                         && !catalog.retired().containsKey(free))
@@ -57,6 +59,21 @@ final class BackupRun implements Closeable {
         });
         catalog.retired().put(id, now.getEpochSecond());
         repository.write(catalog);
+    }
+
+    /// Points are ordered by time. One out of order would not count as the newest, or would expire at once.
+    private static Instant notBeforeNewest(Repository.Catalog catalog, Instant now) throws IOException {
+        if (catalog.points().isEmpty()) {
+            return now;
+        }
+        String newest = catalog.points().lastKey();
+        Instant time = Point.time(newest);
+        if (time.isAfter(now.plus(CLOCK_SKEW_MAX))) {
+            throw new IOException("restore point " + newest + " lies in the future, since this node's clock says "
+                    + Point.TIME.format(now) + "; set the clock, or give the point up with 'posthouse backup forget "
+                    + newest + "'");
+        }
+        return time.isAfter(now) ? time : now;
     }
 
     /// Stores all objects of the point. It counts only after [#commit].

@@ -75,6 +75,16 @@ class BackupTest extends WithBackup {
     }
 
     @Test
+    void aClockThatIsBehindMakesNoPointOutOfOrder() throws IOException {
+        String first = backUp();
+        node.now = node.now.minus(Duration.ofMinutes(5));
+        String second = backUp();
+        assertThat(second).isGreaterThan(first);
+        node.now = node.now.minus(Duration.ofDays(400));
+        assertThatThrownBy(this::backUp).hasMessageContainingAll("clock", "backup forget " + second);
+    }
+
+    @Test
     void aSnapshotHoldsItsBodies() throws IOException {
         node.append(ANN, "INBOX", "one");
         long inbox = node.id(ANN, "INBOX");
