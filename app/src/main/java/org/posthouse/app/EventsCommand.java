@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.posthouse.agent.ProgramSecrets;
 import org.posthouse.cluster.HistoryEntry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,7 +97,8 @@ final class EventsCommand implements Callable<Integer> {
         return text.toString();
     }
 
+    /// Not within a program's secrets: who may not see those could guess them word by word.
     private static boolean names(String text, String name) {
-        return List.of(text.split("[^\\w.-]+")).contains(name);
+        return List.of(ProgramSecrets.without(text).split("[^\\w.-]+")).contains(name);
     }
 }

@@ -276,6 +276,7 @@ class ApiTest {
             token = tokens.get(Role.READ_ONLY);
             assertThat(get(200, listing).toString()).doesNotContain("hush");
         }
+        assertThat(get(200, "events?about=hush")).isEmpty();
     }
 
     @Test
