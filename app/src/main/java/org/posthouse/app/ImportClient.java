@@ -22,6 +22,7 @@ import org.posthouse.migration.ImportAccount;
 import org.posthouse.migration.ImportReport;
 import org.posthouse.migration.ImportRequests;
 import org.posthouse.migration.RemoteServer;
+import org.posthouse.wire.LogText;
 
 /// The command line's side of imports from old servers: asks for them, and follows them through failovers.
 final class ImportClient {
@@ -181,6 +182,11 @@ final class ImportClient {
                 ClusterControl.pause();
             }
         }
+    }
+
+    /// @param text may quote a stranger's file
+    void warn(String text) {
+        progress.accept(LogText.escaped(text));
     }
 
     /// Of those users who have an old server.

@@ -100,7 +100,9 @@ final class ImportImapCommand extends OldServerCommand {
 
     private Map<User, Given> listed(ImportClient client, Path file) throws IOException {
         Map<User, Given> given = new LinkedHashMap<>();
-        for (UserTable.Row row : UserFile.read(file).rows()) {
+        UserTable.Table table = UserFile.read(file);
+        table.warnings().forEach(client::warn);
+        for (UserTable.Row row : table.rows()) {
             try {
                 if (!row.error().isEmpty()) {
                     throw new IOException(row.error());
