@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.FileExport;
 import org.posthouse.migration.FileReport;
@@ -30,12 +32,15 @@ final class ExportCommand extends MailFilesCommand {
     private String folder = "";
 
     @Override
-    FileReport copy(User user, UserMail mail, Consumer<String> progress) throws IOException {
+    FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress) throws IOException {
         FileExport.Format byEnding = Stream.of(FileExport.Format.values())
                 .filter(one -> to.toString().toUpperCase(Locale.ROOT).endsWith("." + one))
                 .findAny()
                 .orElse(FileExport.Format.MAILDIR);
-        return FileExport.run(mail, folder, to, format.orElse(byEnding), progress);
+        FileReport report = FileExport.run(mail, folder, to, format.orElse(byEnding), progress);
+        return MovingUsers.there(image, user)
+                ? report.skipping(user.address(), "what only the old server has; this user has not moved in yet")
+                : report;
     }
 
     @Override

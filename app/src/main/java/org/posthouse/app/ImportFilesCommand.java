@@ -3,6 +3,7 @@ package org.posthouse.app;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.FileImport;
@@ -43,7 +44,7 @@ final class ImportFilesCommand extends MailFilesCommand {
     private boolean mtime;
 
     @Override
-    FileReport copy(User user, UserMail mail, Consumer<String> progress) throws IOException {
+    FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress) throws IOException {
         FileReport report =
                 FileImport.run(path, mail, new FileImport.Options(into, dryRun, again, keepUids, mtime), progress);
         long used = mail.folders().stream().mapToLong(UserMail.Folder::bytes).sum() + (dryRun ? report.bytes() : 0);

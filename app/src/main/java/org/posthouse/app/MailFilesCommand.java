@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.FileReport;
@@ -28,7 +29,8 @@ abstract class MailFilesCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "ADDRESS", description = "The user.")
     private String address;
 
-    abstract FileReport copy(User user, UserMail mail, Consumer<String> progress) throws IOException;
+    abstract FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress)
+            throws IOException;
 
     /// The last line.
     abstract String summary(FileReport report);
@@ -38,12 +40,16 @@ abstract class MailFilesCommand implements Callable<Integer> {
         FileReport report;
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             String canonical = Accounts.address(control, address);
-            User user = control.image().directory().users().get(canonical);
+            ClusterImage image = control.image();
+            User user = image.directory().users().get(canonical);
             if (user == null) {
                 throw new IOException("no user " + canonical);
             }
             report = copy(
-                    user, TransferService.of(control, user), spec.commandLine().getErr()::println);
+                    image,
+                    user,
+                    TransferService.of(control, user),
+                    spec.commandLine().getErr()::println);
         }
         PrintWriter out = spec.commandLine().getOut();
         if (json.wanted()) {

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.Action.Stamp;
@@ -132,6 +134,17 @@ class ImportFilesTest {
         assertThat(run("import files --keep-uids " + format + path).done()).contains("20 messages imported.");
         assertThat(contents(format, !format.equals("mbox"))).isEqualTo(contents("ann", !format.equals("mbox")));
         assertThat(run("import files ann" + path).done()).contains("\n0 messages imported; 20 already");
+    }
+
+    @Test
+    void theExportOfAUserAtAnOldServerIsNotCalledComplete() throws IOException {
+        String name = user("bob").storedAs();
+        var _ = control.submit(
+                UpdateRegistry.of("", UpdateRegistry.Write.put(MovingUsers.TABLE, name, MovingUsers.THERE)));
+        Typed export = run("export bob --to ~/early");
+        var _ = control.submit(UpdateRegistry.of("", UpdateRegistry.Write.remove(MovingUsers.TABLE, name)));
+        assertThat(export.status()).isEqualTo(1);
+        assertThat(export.out()).contains("has not moved in yet");
     }
 
     @Test

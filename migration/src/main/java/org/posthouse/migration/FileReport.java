@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What came of an import from files, or of an export.
 ///
@@ -26,6 +27,15 @@ public record FileReport(
                 folders.stream().mapToLong(Folder::bytes).sum(),
                 folders,
                 skipped,
+                notes);
+    }
+
+    /// With one more thing that was left out.
+    public FileReport skipping(String where, String text) {
+        return of(
+                folders,
+                Stream.concat(skipped.stream(), Stream.of(new Remark(where, text)))
+                        .toList(),
                 notes);
     }
 
