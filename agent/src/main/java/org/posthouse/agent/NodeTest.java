@@ -6,8 +6,9 @@ import java.util.Locale;
 
 /// A bounded and harmless test that a node makes of itself and its surroundings, to validate the cluster.
 public enum NodeTest {
-    /// Processor, memory, clock, limits, networks, certificates: read, nothing is done.
-    MACHINE(Duration.ofSeconds(5)),
+    /// Processor, memory, clock, limits, networks, certificates: read, nothing is done. A node that does not
+    /// answer this counts as silent, so a busy one gets time.
+    MACHINE(Duration.ofSeconds(15)),
     /// The data folder's file system; 4 kB are written and brought to stable storage, for 3 s at most.
     FOLDER(Duration.ofSeconds(10)),
     /// What names and addresses of the nodes lead to.
