@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.admin.Operation.Kind;
 import org.posthouse.admin.Operation.Parameter;
-import org.posthouse.admin.Operation.Type;
 import org.posthouse.admin.Task.State;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Link;
@@ -52,8 +51,8 @@ class TasksTest {
         @Override
         public Optional<Operation> operation(String name) {
             List<Parameter> parameters = List.of(
-                    new Parameter("from", "", Type.STRING, Kind.PLAIN, false, false, List.of()),
-                    new Parameter("property", "", Type.STRING, Kind.PLAIN, false, true, List.of()));
+                    new Parameter("from", "", Operation.Type.STRING, Kind.PLAIN, false, false, List.of()),
+                    new Parameter("property", "", Operation.Type.STRING, Kind.PLAIN, false, true, List.of()));
             return Optional.of(new Operation(name, "", Permission.READ_MAIL, true, true, parameters));
         }
 

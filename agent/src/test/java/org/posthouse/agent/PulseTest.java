@@ -141,7 +141,7 @@ class PulseTest {
     @Test
     void withoutACoordinatorAllHearEachHeartbeat() throws Exception {
         known = Optional.empty();
-        long first = made.get() + 1;
+        long first = made.get() + 1L;
 
         List<Long> heard = new ArrayList<>();
         while (heard.size() < 4) {

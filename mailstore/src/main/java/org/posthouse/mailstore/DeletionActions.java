@@ -41,10 +41,9 @@ final class DeletionActions {
         add(work, mailbox, 0, UidSet.EMPTY, weight(mailbox) + ROW_WEIGHT);
     }
 
-    /// Keeps what was expunged from a mailbox that a restore replaces: some of it is newer than the backup. It moves to
-    /// an empty deleted mailbox of the same name, so that the replaced messages need not stay too. The latest go
-    // first,
-    /// up to what one entry can move.
+    /// Keeps what was expunged from a mailbox that a restore replaces: some of it is newer than the backup. It moves
+    /// to an empty deleted mailbox of the same name, so that the replaced messages need not stay too. The latest go
+    /// first, up to what one entry can move.
     static void rescue(Work work, MailboxRow replaced) {
         if (!work.index.any(Keys.ofMailbox(Keys.GONE, replaced.id))) {
             return;
