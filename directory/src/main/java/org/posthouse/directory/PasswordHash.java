@@ -2,6 +2,7 @@ package org.posthouse.directory;
 
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -18,6 +19,7 @@ public final class PasswordHash {
     private static final int PASSES = 2;
     private static final int LANES = 1;
     private static final int MEMORY_KIB_MAX = 1 << 20;
+    private static final String PARAMETERS = "$argon2id$v=19$m=" + MEMORY_KIB + ",t=" + PASSES + ",p=" + LANES + "$";
 
     private PasswordHash() {}
 
@@ -29,17 +31,22 @@ public final class PasswordHash {
             throw new IllegalArgumentException("salt of " + salt.length + " bytes instead of " + SALT_BYTES);
         }
         byte[] hash = argon2id(password, salt, MEMORY_KIB, PASSES, LANES, HASH_BYTES);
+        return text(salt, hash);
+    }
+
+    /// One that costs as much as any, and that no password fits.
+    static String ofNobody() {
+        return text(new byte[SALT_BYTES], new byte[HASH_BYTES]);
+    }
+
+    private static String text(byte[] salt, byte[] hash) {
         Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
-        return "$argon2id$v=19$m="
-                + MEMORY_KIB
-                + ",t="
-                + PASSES
-                + ",p="
-                + LANES
-                + "$"
-                + base64.encodeToString(salt)
-                + "$"
-                + base64.encodeToString(hash);
+        return PARAMETERS + base64.encodeToString(salt) + "$" + base64.encodeToString(hash);
+    }
+
+    /// Whether [Sodium] checks this hash, at the usual cost.
+    static boolean quick(String hash) {
+        return hash.startsWith(PARAMETERS) && wellFormed(hash) && Sodium.present();
     }
 
     /// Whether a text is a hash that [#verify] understands.
@@ -67,6 +74,12 @@ public final class PasswordHash {
     }
 
     private static byte[] argon2id(byte[] password, byte[] salt, int memoryKib, int passes, int lanes, int bytes) {
+        Optional<byte[]> quickly =
+                lanes == 1 ? Sodium.argon2id(password, salt, memoryKib, passes, bytes) : Optional.empty();
+        return quickly.orElseGet(() -> inJava(password, salt, memoryKib, passes, lanes, bytes));
+    }
+
+    static byte[] inJava(byte[] password, byte[] salt, int memoryKib, int passes, int lanes, int bytes) {
         Argon2BytesGenerator generator = new Argon2BytesGenerator();
         generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13)

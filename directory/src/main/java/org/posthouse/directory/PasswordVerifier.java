@@ -79,7 +79,7 @@ public final class PasswordVerifier {
         byte[] keyBytes = new byte[32];
         random.nextBytes(keyBytes);
         this.key = new SecretKeySpec(keyBytes, "HmacSHA256");
-        this.decoy = new StoredPassword("", Optional.of(ScramCredential.ofNobody()));
+        this.decoy = new StoredPassword(PasswordHash.ofNobody(), Optional.of(ScramCredential.ofNobody()));
     }
 
     /// Whether a password, after SASLprep, is the one that is stored.

@@ -37,15 +37,19 @@ public record StoredPassword(String hash, Optional<ScramCredential> scram) {
         return hash.startsWith("{");
     }
 
-    /// Whether this is made of a prepared password. Where there are SCRAM's keys these say so: in a third of the
-    /// time, and without the 19 MiB that a hash takes, which are garbage then, for each of a thousand who log in at
-    /// once. That is as safe: whoever steals one has the other.
+    /// Whether this is made of a prepared password. Unless the hash is [quick][PasswordHash#quick], SCRAM's keys
+    /// say so where there are any: in Java a hash takes longer, and leaves 19 MiB of garbage for each of a thousand
+    /// who log in at once. That is as safe: whoever steals one has the other.
     public boolean fits(String prepared) {
-        return !prepared.isEmpty()
-                && scram.map(keys -> keys.fits(prepared))
-                        .orElseGet(() -> imported()
-                                ? ImportedHash.verify(hash, prepared)
-                                : PasswordHash.verify(hash, prepared.getBytes(StandardCharsets.UTF_8)));
+        if (prepared.isEmpty()) {
+            return false;
+        }
+        if (scram.isPresent() && !PasswordHash.quick(hash)) {
+            return scram.get().fits(prepared);
+        }
+        return imported()
+                ? ImportedHash.verify(hash, prepared)
+                : PasswordHash.verify(hash, prepared.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Reads the text form. What is no such text is a hash that no password fits.
