@@ -440,9 +440,9 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
         }
     }
 
-    /// The watchdog was late; see [Progress#watchedLate]. Takes no lock.
-    void watchedLate(long now) {
-        progress.watchedLate(now);
+    /// For the watchdog. Takes no lock.
+    Progress progress() {
+        return progress;
     }
 
     /// Whether this member hangs, and how. Takes no lock.

@@ -32,6 +32,7 @@ final class Progress {
     // Only the watchdog's thread uses these.
     private long flushedSeen = Long.MIN_VALUE;
     private long appendsSeen = -1;
+    private long stageSinceSeen;
     private final Stall flushing = new Stall(logWriter::nanos);
     private final Stall appendingOne = new Stall(logWriter::nanos);
     private final Stall inStage = new Stall(applier::nanos);
@@ -85,7 +86,11 @@ final class Progress {
             return Optional.of("no entry could be appended for " + millis(appendingOne.nanos(now)) + " ms");
         }
         Stage doing = stage;
-        inStage.notBefore(stageSince);
+        long entered = stageSince;
+        if (entered != stageSinceSeen) {
+            stageSinceSeen = entered;
+            inStage.endedAt(entered);
+        }
         Duration allowed = doing == Stage.SNAPSHOT
                 ? limits.gray().inSnapshotAfter()
                 : limits.gray().after();
@@ -100,9 +105,15 @@ final class Progress {
     ///
     /// @param now [System#nanoTime]
     void watchedLate(long now) {
-        flushing.none(now);
-        appendingOne.none(now);
-        inStage.none(now);
+        flushing.excuse(now);
+        appendingOne.excuse(now);
+        inStage.excuse(now);
+    }
+
+    /// Whether all that [#hangs] ever found has moved on since. That it finds nothing now may only mean that it counts
+    /// anew.
+    boolean recovered() {
+        return !flushing.overdue() && !appendingOne.overdue() && !inStage.overdue();
     }
 
     private static long millis(long nanos) {

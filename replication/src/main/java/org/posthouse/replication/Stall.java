@@ -11,6 +11,7 @@ final class Stall {
     private boolean doubted;
     private long doubtedSince;
     private long waitedThen;
+    private boolean overdue;
 
     /// @param processorWait of the thread that is to make the progress, in nanoseconds ([ProcessorWait#nanos])
     Stall(LongSupplier processorWait) {
@@ -19,15 +20,24 @@ final class Stall {
 
     /// There was progress, or nothing to do.
     void none(long now) {
+        overdue = false;
+        excuse(now);
+    }
+
+    /// There was progress at that time, which may have been excused since.
+    void endedAt(long time) {
+        none(time - since > 0 ? time : since);
+    }
+
+    /// The time until now is not held against it, though nothing has moved.
+    void excuse(long now) {
         since = now;
         doubted = false;
     }
 
-    /// Progress ended at that time, if nothing later is known.
-    void notBefore(long time) {
-        if (time - since > 0) {
-            none(time);
-        }
+    /// Whether it was found to last, and has made no progress since.
+    boolean overdue() {
+        return overdue;
     }
 
     long nanos(long now) {
@@ -49,9 +59,10 @@ final class Stall {
             return false;
         }
         if (2 * (waited - waitedThen) > now - doubtedSince) {
-            none(now);
+            excuse(now);
             return false;
         }
+        overdue = true;
         return true;
     }
 }

@@ -50,13 +50,10 @@ final class Watchdog {
             long now = System.nanoTime();
             boolean late = now - looked > LATE_NANOS;
             looked = now;
-            if (late) {
-                told.replaceAll((group, since) -> now);
-            }
             for (HostedGroup group : groups.get()) {
                 try {
                     if (late) {
-                        group.watchedLate(now);
+                        group.progress().watchedLate(now);
                     }
                     look(group, now);
                 } catch (RuntimeException e) {
@@ -69,7 +66,10 @@ final class Watchdog {
     private void look(HostedGroup group, long now) {
         Optional<String> hang = group.hangs(now);
         if (hang.isEmpty()) {
-            if (told.remove(group.group()) != null) {
+            if (!group.progress().recovered()) {
+                // Counted anew, and so is its time to step down. It must not stand for election meanwhile.
+                told.replace(group.group(), now);
+            } else if (told.remove(group.group()) != null) {
                 Thread.ofVirtual().name("gray-" + group.group()).start(group::standAgain);
             }
             return;

@@ -118,6 +118,25 @@ class WatchdogTest {
     }
 
     @Test
+    void aPauseCuresNoHang() {
+        Limits limits = TestCluster.LIMITS;
+        long second = Duration.ofSeconds(1).toNanos();
+        Progress progress = new Progress();
+        progress.enter(Progress.Stage.APPLYING);
+        long start = System.nanoTime();
+        assertThat(progress.hangs(start, 10, limits)).isEmpty();
+        assertThat(progress.hangs(start + 5 * second, 10, limits)).isPresent();
+
+        progress.watchedLate(start + 6 * second);
+        assertThat(progress.hangs(start + 6 * second, 10, limits)).isEmpty();
+        assertThat(progress.recovered()).as("only counted anew").isFalse();
+
+        progress.enter(Progress.Stage.WAITING);
+        assertThat(progress.hangs(start + 6 * second, 10, limits)).isEmpty();
+        assertThat(progress.recovered()).as("the entry is applied").isTrue();
+    }
+
+    @Test
     void aProposerThatIsReadyToRunGetsMoreTime() {
         long second = Duration.ofSeconds(1).toNanos();
         long start = System.nanoTime();
