@@ -86,8 +86,9 @@
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <test.heap>-Xmx1g</test.heap>
-    <!-- The first compiler alone halves the CPU time of tests, but for those that compute for a minute. -->
+    <!-- The first compiler alone halves the CPU time of tests. Those that compute get the second, and it inlines less. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.optimising>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=6</test.optimising>
   </properties>
 
   <dependencyManagement>
@@ -214,7 +215,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${test.heap} ${test.compiler} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
+            <argLine>${test.heap} ${test.compiler} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <!-- What tests print, and their times, are in target/surefire-reports; .ci/report tells what matters of it. -->

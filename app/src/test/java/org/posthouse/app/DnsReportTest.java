@@ -25,6 +25,7 @@ import org.posthouse.app.DnsFinding.State;
 import org.posthouse.app.SendingAddresses.Source;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.mailauth.DkimKey;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.transport.Inspection;
 import org.posthouse.wire.Authority;
@@ -35,7 +36,8 @@ class DnsReportTest {
     private static final String DOMAIN = "example.org";
     private static final String HOST = "mail.example.org";
     private static final String ADDRESS = "11.0.0.1";
-    private static final String RSA = DkimKey.make(DOMAIN, "r").published();
+    private static final String RSA =
+            DkimKey.read(DOMAIN, "r", RsaKey.encoded()).published();
     private static final Map<String, String> KEYS =
             Map.of("r", RSA, "e", DkimKey.makeEd25519(DOMAIN, "e").published());
 

@@ -45,12 +45,12 @@ class ReleasedTest {
     private static final Path RELEASED =
             Path.of(System.getProperty("posthouse.root"), "app/src/test/resources/released");
     private static final String FIRST = "05828d2";
+    private static final CommandLine POSTHOUSE = Main.commandLine();
 
     @TempDir
     private Path top;
 
     private final List<AutoCloseable> running = new ArrayList<>();
-    private final CommandLine posthouse = Main.commandLine();
     private InetSocketAddress imap;
 
     @AfterEach
@@ -73,11 +73,11 @@ class ReleasedTest {
             String[] parts = line.split(": ");
             if (line.startsWith("front-end address")) {
                 // No machine has that interface, so the address is only listed.
-                Typed.on(posthouse, folder.dir(), "front-end address add 192.0.2.10/24 --interface nowhere0 --no-wait")
+                Typed.on(POSTHOUSE, folder.dir(), "front-end address add 192.0.2.10/24 --interface nowhere0 --no-wait")
                         .done();
             }
             Typed typed = Typed.on(
-                    posthouse,
+                    POSTHOUSE,
                     Stream.of((parts[0] + (line.startsWith("plan") ? "" : " --dir DIR")).split(" "))
                             .map(word -> word.equals("DIR")
                                     ? folder.dir().toString()
@@ -95,14 +95,14 @@ class ReleasedTest {
         FormatHold.write(folder.process("n1"), level);
         ClusterControl control = start(folder);
         assertMail(commit);
-        assertThat(Typed.on(posthouse, folder.dir(), "upgrade --check").done()).contains("uses format " + level + ".");
-        Typed.on(posthouse, folder.dir(), "upgrade --finish").done();
+        assertThat(Typed.on(POSTHOUSE, folder.dir(), "upgrade --check").done()).contains("uses format " + level + ".");
+        Typed.on(POSTHOUSE, folder.dir(), "upgrade --finish").done();
         assertThat(control.image().featureLevel()).isEqualTo(ClusterImage.FEATURE_LEVEL);
         assertMail(commit);
         if (queued) {
             Wait.until(
                     "the queue is shown",
-                    () -> Typed.on(posthouse, folder.dir(), "queue list").out().contains("example.net"));
+                    () -> Typed.on(POSTHOUSE, folder.dir(), "queue list").out().contains("example.net"));
         }
     }
 
@@ -111,7 +111,7 @@ class ReleasedTest {
         ClusterFolder folder = unpack("397cc3a");
         var _ = start(folder);
         assertMail("397cc3a");
-        assertThat(Typed.on(posthouse, folder.dir(), "undelete restore user1 --all")
+        assertThat(Typed.on(POSTHOUSE, folder.dir(), "undelete restore user1 --all")
                         .done())
                 .contains("2 messages restored");
     }
@@ -121,7 +121,7 @@ class ReleasedTest {
     void commandsAndOptionsAreStillThere() throws IOException {
         for (String line : Files.readAllLines(RELEASED.resolve(FIRST + ".commands"))) {
             String[] parts = line.split(":", -1);
-            CommandLine command = posthouse;
+            CommandLine command = POSTHOUSE;
             for (String word : parts[0].split(" ")) {
                 assertThat(command.getSubcommands()).as(line).containsKey(word);
                 command = command.getSubcommands().get(word);

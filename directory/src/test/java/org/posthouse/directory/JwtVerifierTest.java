@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.OidcProvider;
 import org.posthouse.cluster.ProviderCommand;
 import org.posthouse.cluster.Providers;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.Wait;
 
 class JwtVerifierTest {
@@ -49,7 +50,7 @@ class JwtVerifierTest {
 
     @BeforeAll
     static void keys() throws GeneralSecurityException {
-        rsa = rsa(2048);
+        rsa = RsaKey.PAIR;
         KeyPairGenerator curve = KeyPairGenerator.getInstance("EC");
         curve.initialize(new ECGenParameterSpec("secp256r1"));
         ec = curve.generateKeyPair();

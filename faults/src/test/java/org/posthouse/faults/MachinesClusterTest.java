@@ -32,7 +32,8 @@ class MachinesClusterTest {
             System.out.println("without cut links: " + missing.get());
             ShortForm.alone("kill-rounds --rounds 1 --nodes n1 --rate 30".split(" "));
         } else {
-            ShortForm.alone("sessions --sessions 24 --users 4 --rounds 3 --ways KILL,CUT,WIPE --rate 20".split(" "));
+            ShortForm.alone(
+                    "sessions --sessions 24 --users 4 --turns 40 --rounds 3 --ways KILL,CUT,WIPE --rate 10".split(" "));
         }
     }
 

@@ -17,11 +17,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedNames;
 
 /// A name server, and the checks on it.
 abstract class ChecksFixture {
-    static final DkimKey KEY = DkimKey.make("example.org", "s1");
+    static final DkimKey KEY = DkimKey.read("example.org", "s1", RsaKey.encoded());
     private static final String PYTHON = "/usr/bin/python3";
 
     ScriptedNames names;

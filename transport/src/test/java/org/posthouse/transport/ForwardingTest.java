@@ -41,6 +41,7 @@ import org.posthouse.smtp.Dsn;
 import org.posthouse.smtp.HourlyLimit;
 import org.posthouse.smtp.Outgoing;
 import org.posthouse.smtp.Place;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.Wait;
 
@@ -55,7 +56,7 @@ class ForwardingTest extends TransportFixture {
     private static final String TEXT = "From: Eve <eve@far.example>\r\nSubject:  two  blanks\r\n\r\ntext \r\n";
     private static final Attributes REJECT = Attributes.NONE.with(Attributes.DMARC_POLICY, "reject");
     private static final Attributes BY_ANN = Attributes.NONE.with(Attributes.ACCOUNT, ANN);
-    private static final DkimKey KEY = DkimKey.make("example.org", "s1");
+    private static final DkimKey KEY = DkimKey.read("example.org", "s1", RsaKey.encoded());
 
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private ScriptedServer server;

@@ -16,6 +16,7 @@ import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.Place;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.Wait;
@@ -67,7 +68,7 @@ class LeavingTest extends TransportFixture {
 
     @Test
     void whatLeavesIsSignedNotificationsToo() {
-        keys.put("example.org", DkimKey.make("example.org", "s1"));
+        keys.put("example.org", DkimKey.read("example.org", "s1", RsaKey.encoded()));
         places.put("gone@example.org", new Place.Nowhere(new Answer(550, "5.1.1", "no such user here")));
         queue("d1", EVE, "gone@example.org");
         start();

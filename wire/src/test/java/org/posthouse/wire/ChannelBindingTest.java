@@ -26,6 +26,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.wire.SaslExchange.Mechanisms;
 
 /// Which connections a log-in can be bound to.
@@ -34,11 +35,9 @@ class ChannelBindingTest {
 
     /// A certificate of its own, valid for an hour.
     private static TlsIdentity signedWith(String keys, String signature) throws Exception {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(keys);
-        if (keys.equals("RSA")) {
-            generator.initialize(2048); // the JDK's 3072 bits take seconds
-        }
-        KeyPair pair = generator.generateKeyPair();
+        KeyPair pair = keys.equals("RSA")
+                ? RsaKey.PAIR
+                : KeyPairGenerator.getInstance(keys).generateKeyPair();
         X500Name name = new X500Name("CN=localhost");
         Instant now = Instant.now();
         X509Certificate certificate = new JcaX509CertificateConverter()
