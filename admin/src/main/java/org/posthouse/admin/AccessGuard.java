@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Puts [Access] and the [Audit] around every operation.
@@ -19,12 +20,16 @@ public record AccessGuard(Access access) implements Guard {
         String via = caller.role() == Role.SELF
                 ? AuditEntry.OWN_PAGE
                 : caller.name().startsWith(Tokens.CALLER) ? "api" : "console";
-        var entry = AuditEntry.begin(caller.name(), caller.client(), via, describe(operation, arguments));
-        Audit audit = access.audit();
-        var call = ScopedValue.where(GuardedCall.CURRENT, new GuardedCall(caller, entry, audit));
+        var entry = AuditEntry.begin(caller.name(), caller.client(), via, describe(caller, operation, arguments));
+        var call = ScopedValue.where(GuardedCall.CURRENT, new GuardedCall(caller, entry, access.audit()));
         if (!operation.permission().audited() || (caller.role() == Role.SELF && !operation.changes())) {
             return call.call(action::get);
         }
+        return call.call(() -> recorded(caller, operation, entry, action));
+    }
+
+    private JsonNode recorded(Caller caller, Operation operation, AuditEntry entry, Supplier<JsonNode> action) {
+        Audit audit = access.audit();
         if (access.reader.lost()) {
             throw Access.noQuorum();
         }
@@ -32,7 +37,7 @@ public record AccessGuard(Access access) implements Guard {
             audit.record(entry); // this node may not live to see the end
         }
         try {
-            JsonNode result = call.call(action::get);
+            JsonNode result = action.get();
             audit.record(entry.ended(AuditEntry.DONE, ""));
             return result;
         } catch (Problem e) {
@@ -41,13 +46,16 @@ public record AccessGuard(Access access) implements Guard {
         }
     }
 
-    private static String describe(Operation operation, ObjectNode arguments) {
+    private static String describe(Caller caller, Operation operation, ObjectNode arguments) {
+        // What people look for in their own mail tells of that mail, which auditors may not read.
+        Predicate<Operation.Parameter> hidden = parameter ->
+                parameter.confidential() || (caller.role() == Role.SELF && parameter.name().equals("words"));
         return AuditEntry.command(
                 operation.name(),
                 operation.parameters().stream()
                         .flatMap(parameter -> parameter.values(arguments).stream()
                                 .map(value ->
-                                        new AuditEntry.Argument(parameter.name(), value, parameter.confidential())))
+                                        new AuditEntry.Argument(parameter.name(), value, hidden.test(parameter))))
                         .toList());
     }
 }

@@ -27,9 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The audit log. An entry is on two disks before its action is answered, and soon on all. Sign-ins, people's own
-/// changes and denials have a shelf of their own, so that no flood of them pushes out what administrators did.
+/// changes and denials have a shelf of their own, and so has what lesser roles do: no flood of theirs pushes out what
+/// the cluster's administrators did.
 public final class Audit {
-    /// Of each of the two shelves, on each node.
+    /// Of each shelf, on each node.
     public static final long SHELF_BYTES_MAX = 64 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
@@ -116,8 +117,7 @@ public final class Audit {
                 .valueToTree(part.with(AuditEntry.time(now), part.changes()))
                 .toString();
         byte[] line = (json + "\n").getBytes(StandardCharsets.UTF_8);
-        boolean minor = part.via().equals(AuditEntry.OWN_PAGE) || part.outcome().equals(AuditEntry.DENIED);
-        String shelf = minor ? "people" : "changes";
+        String shelf = shelf(part);
         List<Link> others = nodes.get();
         BlockingQueue<Boolean> results = new ArrayBlockingQueue<>(others.size() + 1);
         Place place;
@@ -130,6 +130,14 @@ public final class Audit {
         if (await(results, others.size() + 1) == 0) {
             LOG.error("No disk took this entry of the audit log: {}", LogText.escaped(json));
         }
+    }
+
+    private static String shelf(AuditEntry part) {
+        if (part.via().equals(AuditEntry.OWN_PAGE) || part.outcome().equals(AuditEntry.DENIED)) {
+            return "people";
+        }
+        Role role = GuardedCall.current().map(call -> call.caller().role()).orElse(Role.CLUSTER);
+        return role == Role.CLUSTER ? "changes" : "delegated";
     }
 
     private Place reserve(String shelf, int bytes, long now) {

@@ -80,7 +80,7 @@ public final class GuardedOperations implements Operations {
             var _ = guarded(call, _ -> {}); // Refuses at once, and the guard records it.
         }
         return tasks.start(
-                name, call.operation.redacted(call.arguments), caller.name(), progress -> guarded(call, progress));
+                name, call.operation.redacted(call.arguments), caller, progress -> guarded(call, progress));
     }
 
     /// Auditors see that a task ran, but not what it printed.

@@ -39,6 +39,9 @@ public final class Tasks implements LinkService {
     public static final String KIND = "tasks";
 
     static final int RUNNING_MAX = 16;
+    /// Of these, for other roles than that of the whole cluster, which must always be able to move and drain.
+    static final int DELEGATED_MAX = 8;
+
     private static final int KEPT_MAX = 200;
     private static final int KEPT_BYTES_MAX = 8 << 20;
     private static final int RESULT_BYTES_MAX = 3 << 20;
@@ -55,6 +58,7 @@ public final class Tasks implements LinkService {
     private final Supplier<List<Link>> others;
     private final InstantSource clock;
     private final Semaphore places = new Semaphore(RUNNING_MAX);
+    private final Semaphore delegatedPlaces = new Semaphore(DELEGATED_MAX);
     private final Map<String, Kept> kept = new LinkedHashMap<>(); // oldest first
 
     private record Kept(Task task, int bytes) {}
@@ -67,16 +71,14 @@ public final class Tasks implements LinkService {
     }
 
     /// @param work is given where to report its progress
-    Task start(String operation, ObjectNode arguments, String caller, Function<Consumer<String>, JsonNode> work) {
-        if (!places.tryAcquire()) {
-            throw new Problem(503, RUNNING_MAX + " tasks are running on " + node + "; try again");
-        }
+    Task start(String operation, ObjectNode arguments, Caller caller, Function<Consumer<String>, JsonNode> work) {
+        Runnable leave = takePlace(caller);
         String id = UUID.randomUUID().toString();
         Task task = new Task(
                 id,
                 operation,
                 within(ARGUMENT_BYTES_MAX, arguments),
-                caller,
+                caller.name(),
                 node,
                 clock.millis(),
                 State.RUNNING,
@@ -87,7 +89,7 @@ public final class Tasks implements LinkService {
                         () -> work.apply(line -> report(id, line)),
                         Thread.ofPlatform().daemon().name("task")::start)
                 .whenComplete((result, failure) -> {
-                    places.release();
+                    leave.run();
                     JsonNode outcome = failure == null
                             ? result
                             : Problem.of(failure.getCause()).json();
@@ -97,6 +99,21 @@ public final class Tasks implements LinkService {
                             within(RESULT_BYTES_MAX, outcome)));
                 });
         return task;
+    }
+
+    /// @return gives it back
+    private Runnable takePlace(Caller caller) {
+        int delegated = caller.role() == Role.CLUSTER ? 0 : 1;
+        if (delegatedPlaces.tryAcquire(delegated)) {
+            if (places.tryAcquire()) {
+                return () -> {
+                    places.release();
+                    delegatedPlaces.release(delegated);
+                };
+            }
+            delegatedPlaces.release(delegated);
+        }
+        throw new Problem(503, "too many tasks are running on " + node + "; try again");
     }
 
     Optional<Task> find(String id) {

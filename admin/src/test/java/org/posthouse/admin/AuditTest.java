@@ -125,6 +125,36 @@ class AuditTest {
     }
 
     @Test
+    void whatLesserRolesDoLiesApart() throws IOException {
+        undelete(Role.CLUSTER, "invoice");
+        undelete(Role.DOMAIN, "flood");
+
+        Wait.until("both", () -> found(cluster.n1.audit(), "undelete").size() == 2);
+        assertThat(new AuditFiles(folder, Audit.SHELF_BYTES_MAX).lengths().keySet())
+                .anyMatch(name -> name.endsWith(".changes.jsonl"))
+                .anyMatch(name -> name.endsWith(".delegated.jsonl"));
+    }
+
+    @Test
+    void whatPeopleSearchTheirOwnMailForIsLeftOut() throws IOException {
+        undelete(Role.SELF, "divorce");
+
+        Wait.until("the entry", () -> !found(cluster.n1.audit(), "undelete").isEmpty());
+        assertThat(found(cluster.n1.audit(), "undelete")).containsExactly("undelete words=(hidden)");
+    }
+
+    private void undelete(Role role, String words) {
+        var parameter =
+                new Operation.Parameter("words", "", Operation.Type.STRING, Operation.Kind.PLAIN, false, false, List.of());
+        var _ = new AccessGuard(cluster.n1)
+                .run(
+                        new Caller(ANN, role, List.of("example.org"), ""),
+                        new Operation("undelete", "", Permission.MANAGE_PEOPLE, true, false, List.of(parameter)),
+                        Table.JSON.createObjectNode().put("words", words),
+                        Table.JSON::nullNode);
+    }
+
+    @Test
     void aPageReadsOnlyTheChangesThatItShowsButSearchesAll() throws IOException {
         String likeJson = "\",\"time\":\"9\",\"outcome\":,{\"item\":\\";
         List<AuditEntry.Difference> changes = IntStream.range(0, 100)

@@ -128,7 +128,7 @@ class TasksTest {
     }
 
     private String start() {
-        return n1.start("move", JsonNodeFactory.instance.objectNode(), "ann", progress -> {
+        return n1.start("move", JsonNodeFactory.instance.objectNode(), caller(Role.CLUSTER), progress -> {
                     progress.accept("half way");
                     return result.join();
                 })
@@ -186,6 +186,18 @@ class TasksTest {
         Wait.until("all wait", () -> people.stream().allMatch(one -> one.getState() == Thread.State.TIMED_WAITING));
 
         assertThat(operations.run(caller(Role.CLUSTER), QUICK, none).asText()).isEqualTo("done");
+    }
+
+    @Test
+    void otherRolesLeavePlacesToTheClustersAdministrators() {
+        Runnable validate = () ->
+                n1.start("validate", JsonNodeFactory.instance.objectNode(), caller(Role.READ_ONLY), _ -> result.join());
+        for (int i = 0; i < Tasks.DELEGATED_MAX; i++) {
+            validate.run();
+        }
+        assertThatThrownBy(validate::run).hasMessageContaining("tasks are running");
+
+        assertThat(n1.find(start()).orElseThrow().state()).isEqualTo(State.RUNNING);
     }
 
     @Test
