@@ -48,14 +48,13 @@ public record AccessGuard(Access access) implements Guard {
 
     private static String describe(Caller caller, Operation operation, ObjectNode arguments) {
         // What people look for in their own mail tells of that mail, which auditors may not read.
-        Predicate<Operation.Parameter> hidden = parameter ->
-                parameter.confidential() || (caller.role() == Role.SELF && parameter.name().equals("words"));
+        Predicate<Operation.Parameter> hidden = parameter -> parameter.confidential()
+                || (caller.role() == Role.SELF && parameter.name().equals("words"));
         return AuditEntry.command(
                 operation.name(),
                 operation.parameters().stream()
                         .flatMap(parameter -> parameter.values(arguments).stream()
-                                .map(value ->
-                                        new AuditEntry.Argument(parameter.name(), value, hidden.test(parameter))))
+                                .map(value -> new AuditEntry.Argument(parameter.name(), value, hidden.test(parameter))))
                         .toList());
     }
 }

@@ -79,8 +79,7 @@ public final class GuardedOperations implements Operations {
         if (!caller.may(call.operation.permission())) {
             var _ = guarded(call, _ -> {}); // Refuses at once, and the guard records it.
         }
-        return tasks.start(
-                name, call.operation.redacted(call.arguments), caller, progress -> guarded(call, progress));
+        return tasks.start(name, call.operation.redacted(call.arguments), caller, progress -> guarded(call, progress));
     }
 
     /// Auditors see that a task ran, but not what it printed.

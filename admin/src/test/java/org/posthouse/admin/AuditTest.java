@@ -144,8 +144,8 @@ class AuditTest {
     }
 
     private void undelete(Role role, String words) {
-        var parameter =
-                new Operation.Parameter("words", "", Operation.Type.STRING, Operation.Kind.PLAIN, false, false, List.of());
+        var parameter = new Operation.Parameter(
+                "words", "", Operation.Type.STRING, Operation.Kind.PLAIN, false, false, List.of());
         var _ = new AccessGuard(cluster.n1)
                 .run(
                         new Caller(ANN, role, List.of("example.org"), ""),
