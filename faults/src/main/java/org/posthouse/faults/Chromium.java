@@ -27,7 +27,7 @@ import org.posthouse.testkit.Wait;
 
 /// A tab of the machine's Chromium, driven by Playwright as a person would: by labels and visible words. It reaches
 /// only the loopback address, and nothing is downloaded.
-final class Chromium implements AutoCloseable {
+final class Chromium {
     private static final int PATIENCE_MILLIS = (int) Wait.PATIENCE.toMillis();
 
     /// live.js rests meanwhile, since axe-core cannot judge a page that changes under it.
@@ -106,6 +106,7 @@ final class Chromium implements AutoCloseable {
         }
     }
 
+    /// It ends with the browser. Closing a tab that is on its way to another page may never return.
     Chromium anotherTab() {
         return new Chromium(page.context(), complaints);
     }
@@ -225,11 +226,6 @@ final class Chromium implements AutoCloseable {
     /// From the request to the page's last byte.
     int millis(String path) {
         return ((Number) page.evaluate(TIMED_FETCH, path)).intValue();
-    }
-
-    @Override
-    public void close() {
-        page.close();
     }
 
     private String text() {

@@ -235,11 +235,10 @@ final class ConsoleCampaign extends Campaign {
         ClusterStatus status = awaitSafe(cluster);
         ClusterStatus.VirtualServer server = status.virtualServer("vs1").orElseThrow();
         tab.open("/servers/vs1");
-        try (Chromium other = tab.anotherTab()) {
-            other.open("/servers/vs1/move");
-            other.send("Move to " + server.heir());
-            Processes.kill(status.node(server.owner()).pid());
-        }
+        Chromium other = tab.anotherTab();
+        other.open("/servers/vs1/move");
+        other.send("Move to " + server.heir());
+        Processes.kill(status.node(server.owner()).pid());
         tab.sees("vs1 is online on " + server.heir());
         tab.sees("It cannot fail over now");
         report().say("%s died during the move; the page shows vs1 on %s", server.owner(), server.heir());
