@@ -60,6 +60,7 @@ abstract class Campaign implements Callable<Integer> {
             description = "End everything after so long. Default: as long as the campaign's own waits allow.")
     private Integer limitMinutes;
 
+    private final Lull lull = new Lull();
     private final List<RunningCluster> clusters = new CopyOnWriteArrayList<>();
     private Optional<Ground> ground = Optional.empty();
     private Ledger ledger = new Ledger();
@@ -227,7 +228,14 @@ abstract class Campaign implements Callable<Integer> {
 
     /// Waits until every node is up and every virtual server survives the loss of its owner.
     final ClusterStatus awaitSafe(RunningCluster cluster) throws IOException {
-        return cluster.awaitSafe(SAFE_LIMIT);
+        ClusterStatus status = cluster.awaitSafe(SAFE_LIMIT);
+        lull.end();
+        return status;
+    }
+
+    /// To be begun before what was lost is brought back; [#awaitSafe] ends it.
+    final Lull lull() {
+        return lull;
     }
 
     /// Waits until a virtual server has an owner, and a node that would be the next.

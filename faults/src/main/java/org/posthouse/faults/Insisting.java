@@ -89,7 +89,6 @@ final class Insisting extends Campaign {
         }
         try {
             for (int round = 0; round < rounds; round++) {
-                letPass(Duration.ofSeconds(1).plus(upTo(Duration.ofSeconds(1))));
                 once(cluster, round, victims.get(round % victims.size()));
             }
         } finally {
@@ -106,6 +105,7 @@ final class Insisting extends Campaign {
 
     private void once(SampleCluster cluster, int round, Victim victim) throws IOException {
         ClusterStatus before = awaitSafe(cluster);
+        letPass(Duration.ofSeconds(1).plus(upTo(Duration.ofSeconds(1))));
         String name;
         long pid;
         if (victim == Victim.FRONT_END) {
@@ -121,6 +121,7 @@ final class Insisting extends Campaign {
         }
         report().expect(Processes.kill(pid), "round %d: %s (pid %d) killed", round + 1, name, pid);
         letPass(Duration.ofSeconds(2));
+        lull().begin();
         cluster.startNode(name);
         if (victim == Victim.FRONT_END) { // a cluster is safe without it, but the mail is read through it
             var _ = cluster.await(name + " is heard again", ANSWER_LIMIT, now -> now.frontEnds().stream()
@@ -157,6 +158,7 @@ final class Insisting extends Campaign {
         List<String> all = new ArrayList<>(new TreeMap<>(users).keySet());
         try {
             for (int n = 0; !stop.await(pauseMillis, TimeUnit.MILLISECONDS); n++) {
+                lull().lengthen(pauseMillis);
                 List<String> to = new ArrayList<>();
                 while (to.size() < Math.min(recipients, all.size())) {
                     String one = all.get(random.nextInt(all.size()));

@@ -49,6 +49,7 @@ final class KeptSession implements AutoCloseable {
     private final String box;
     private final Random random;
     private final int pauseMillis;
+    private final Lull lull;
     private final ImapConversation client;
     private final Map<Long, byte[]> bodies = new LinkedHashMap<>(); // what there must be, by UID
     private final CountDownLatch stop = new CountDownLatch(1);
@@ -56,7 +57,8 @@ final class KeptSession implements AutoCloseable {
     private volatile String failure;
     private final AtomicInteger turns = new AtomicInteger();
 
-    private KeptSession(Kind kind, int number, String user, ImapConversation client, long seed, Duration pause) {
+    private KeptSession(
+            Kind kind, int number, String user, ImapConversation client, long seed, Duration pause, Lull lull) {
         this.kind = kind;
         this.name = kind + "-" + number;
         this.user = user;
@@ -64,15 +66,17 @@ final class KeptSession implements AutoCloseable {
         this.random = new Random(seed + number);
         this.client = client;
         this.pauseMillis = Math.toIntExact(pause.toMillis());
+        this.lull = lull;
     }
 
     /// Logs in, makes its mailbox, and begins.
     ///
     /// @param pause between its turns, on average
-    static KeptSession start(Kind kind, int number, InetSocketAddress door, String user, long seed, Duration pause)
+    static KeptSession start(
+            Kind kind, int number, InetSocketAddress door, String user, long seed, Duration pause, Lull lull)
             throws IOException {
         ImapConversation client = ImapConversation.logIn(kind + "-" + number, door, user, RunningCluster.PASSWORD);
-        KeptSession session = new KeptSession(kind, number, user, client, seed, pause);
+        KeptSession session = new KeptSession(kind, number, user, client, seed, pause, lull);
         try {
             session.prepare();
         } catch (IOException e) {
@@ -107,6 +111,7 @@ final class KeptSession implements AutoCloseable {
     private void run() {
         try {
             while (!stop.await(random.nextInt(2 * pauseMillis + 1), TimeUnit.MILLISECONDS)) {
+                lull.lengthen(pauseMillis);
                 turn();
                 turns.incrementAndGet();
             }

@@ -59,6 +59,7 @@ final class Load implements AutoCloseable {
     private final Condition acknowledged = lock.newCondition();
     private final List<Acknowledgement> acknowledgements = new ArrayList<>();
     private final Map<String, Integer> refusals = new TreeMap<>();
+    private volatile Lull lull = new Lull();
 
     private Load(
             Ledger ledger,
@@ -108,13 +109,18 @@ final class Load implements AutoCloseable {
         return load;
     }
 
+    /// From now on sends less during it.
+    void heed(Lull wanted) {
+        lull = wanted;
+    }
+
     private void send(int number) {
         Random random = new Random(seed * 31 + number);
         List<String> recipients = new ArrayList<>(new TreeMap<>(users).keySet());
         long interval = (long) (1e9 * pace.connections() / pace.perSecond());
         long due = System.nanoTime() + random.nextLong(interval);
         SmtpClient client = null;
-        for (int n = 0; awaitDue(due); n++) {
+        for (int n = 0; awaitDue(due, interval); n++) {
             due = Math.max(due + interval, System.nanoTime() - interval);
             String recipient = recipients.get(random.nextInt(recipients.size()));
             String id = Long.toHexString(seed) + "-" + number + "-" + n;
@@ -161,8 +167,9 @@ final class Load implements AutoCloseable {
     }
 
     /// Waits for the next message's time; false once the load is to end.
-    private boolean awaitDue(long due) {
+    private boolean awaitDue(long due, long interval) {
         try {
+            lull.lengthen(TimeUnit.NANOSECONDS.toMillis(interval));
             return !stop.await(Math.max(0, due - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -267,6 +274,7 @@ final class Load implements AutoCloseable {
     /// Lets every connection finish the message that it is at, then ends.
     void stop() throws IOException {
         stop.countDown();
+        lull.end();
         try {
             for (Thread sender : senders) {
                 if (!sender.join(patience.answer().multipliedBy(2))) {

@@ -50,6 +50,7 @@ final class PowerLoss extends Campaign {
         Figures back = new Figures();
         var _ = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
+            running.heed(lull());
             for (int round = 1; round <= rounds; round++) {
                 once(cluster, ledger, running, back, round);
             }
@@ -71,6 +72,7 @@ final class PowerLoss extends Campaign {
         long acknowledged = ledger.count(Ledger.Outcome.ACKNOWLEDGED);
         List<String> names =
                 before.nodes().stream().map(ClusterStatus.Node::name).toList();
+        lull().begin();
         forEach(names, cluster::startNode);
         for (ClusterStatus.VirtualServer server : before.virtualServers()) {
             if (running.next(server.name(), killed, SAFE_LIMIT).isEmpty()) {
@@ -80,6 +82,7 @@ final class PowerLoss extends Campaign {
         }
         back.add((System.nanoTime() - killed) / 1e6);
         long there = Reading.count(cluster);
+        lull().end();
         report().expect(
                         there >= acknowledged,
                         "power loss %d: %d acknowledged before it, %d messages there after it, %.1f s later",

@@ -101,6 +101,7 @@ final class Sessions extends Campaign {
         List<String> names = users(cluster);
         Ledger ledger = ledger();
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
+            running.heed(lull());
             begin(cluster, names);
             report().say("%d sessions of %d users have begun", kept.size(), names.size());
             for (int round = 1; round <= rounds; round++) {
@@ -134,7 +135,7 @@ final class Sessions extends Campaign {
         Duration pause = Duration.ofSeconds(sessions).dividedBy(turnsPerSecond);
         forEach(names, user -> {
             for (int n = names.indexOf(user); n < sessions; n += names.size()) {
-                kept.add(KeptSession.start(kinds.get(n), n, cluster.imapDoor(user + n), user, seed(), pause));
+                kept.add(KeptSession.start(kinds.get(n), n, cluster.imapDoor(user + n), user, seed(), pause, lull()));
             }
         });
     }
@@ -174,6 +175,7 @@ final class Sessions extends Campaign {
                         kept.size() - failures.size(),
                         kept.size());
         failures.forEach(failure -> report().say("%s", failure));
+        lull().begin();
         switch (way) {
             case KILL -> cluster.startNode(node);
             case FREEZE -> Processes.signal(cluster.pid(node), "CONT");

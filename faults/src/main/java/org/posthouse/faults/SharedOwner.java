@@ -81,6 +81,7 @@ final class SharedOwner extends Campaign {
         Map<String, String> users = new TreeMap<>(cluster.users());
         users.values().removeIf(server -> !server.equals(name));
         try (Load running = Load.start(ledger, cluster.smtpDoors(), users, load.pace(), seed())) {
+            running.heed(lull());
             for (int round = 1; round <= rounds; round++) {
                 for (Way way : ways) {
                     once(cluster, running, round, way);
@@ -144,6 +145,7 @@ final class SharedOwner extends Campaign {
                             after.virtualServer(name).orElseThrow().owner(),
                             millis);
         }
+        lull().begin();
         switch (way) {
             case KILL -> cluster.startNode(before.owner());
             case FREEZE -> Processes.signal(pid, "CONT");
