@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.ResourceLockTarget;
@@ -17,28 +21,47 @@ import org.posthouse.testkit.SampleCluster;
 /// there only.
 @Tag("cluster")
 @ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MachinesClusterTest {
+    private static final ShortForm THREE = new ShortForm(folder -> MachineCluster.start(folder, 3, 1, false));
+
     @BeforeAll
     static void launcherIsThere() {
         Optional<String> missing = SampleCluster.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
     }
 
+    @AfterAll
+    static void end() throws IOException {
+        THREE.close();
+    }
+
     /// One that lost its disk joins again. Where there can be no such machines, an owner is killed at least.
     @Test
+    @Order(1)
     void imapSessionsSurviveOwnersThatAreKilledCutOffOrLoseTheirDisk() throws IOException {
         Optional<String> missing = MachineCluster.missing();
         if (missing.isPresent()) {
             System.out.println("without cut links: " + missing.get());
             ShortForm.alone("kill-rounds --rounds 1 --nodes n1 --rate 30".split(" "));
         } else {
-            ShortForm.alone(
-                    "sessions --sessions 24 --users 4 --turns 40 --rounds 3 --ways KILL,CUT,WIPE --rate 10".split(" "));
+            THREE.holds("sessions --sessions 24 --users 4 --rounds 3 --ways KILL,CUT,WIPE --rate 20".split(" "));
+        }
+    }
+
+    @Test
+    @Order(2)
+    void aVirtualServersOwnAddressMovesWithIt() throws IOException {
+        Optional<String> missing = MachineCluster.missing();
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        try (THREE) {
+            MovingAddress.answersAtEachOwner((MachineCluster) THREE.cluster());
         }
     }
 
     /// One node will do: the cluster is only to say who holds the address.
     @Test
+    @Order(3)
     void anAddressOfTheFrontEndsAnswersElsewhereWhenItsHolderIsLost() throws IOException {
         Optional<String> missing = MachineCluster.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());

@@ -115,17 +115,19 @@ public final class PacemakerCluster extends RunningCluster {
         }
         awaitMembers(NODES.size());
         var _ = awaitOwner("", READY_LIMIT);
+        StringBuilder table = new StringBuilder("address,password\n");
         for (int user = 1; user <= USERS; user++) {
-            addUser("user" + user + "@example.org");
+            table.append("user" + user + "@example.org," + PASSWORD + "\n");
         }
+        addUsers(Files.writeString(folder.resolve("users.csv"), table));
     }
 
     /// Pacemaker may still be starting the virtual server, or start it once more elsewhere.
-    private void addUser(String name) throws IOException {
+    private void addUsers(Path table) throws IOException {
         long deadline = System.nanoTime() + READY_LIMIT.toNanos();
         while (true) {
             try {
-                var _ = command("user", "add", name, "--password", PASSWORD);
+                var _ = command("user", "add", "--from", table.toString());
                 return;
             } catch (IOException e) {
                 if (!e.getMessage().contains("can be reached") || System.nanoTime() - deadline > 0) {
