@@ -217,6 +217,8 @@
           <configuration>
             <argLine>${test.heap} ${test.compiler} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+            <!-- Else as the file system lists them, which differs from clone to clone. -->
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <!-- What tests print, and their times, are in target/surefire-reports; .ci/report tells what matters of it. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
