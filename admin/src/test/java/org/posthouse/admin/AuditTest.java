@@ -126,13 +126,18 @@ class AuditTest {
 
     @Test
     void whatLesserRolesDoLiesApart() throws IOException {
-        undelete(Role.CLUSTER, "invoice");
         undelete(Role.DOMAIN, "flood");
+        Wait.until("the first", () -> !found(cluster.n1.audit(), "flood").isEmpty());
+        assertThat(segments()).singleElement().asString().endsWith(".delegated.jsonl");
 
-        Wait.until("both", () -> found(cluster.n1.audit(), "undelete").size() == 2);
-        assertThat(new AuditFiles(folder, Audit.SHELF_BYTES_MAX).lengths().keySet())
-                .anyMatch(name -> name.endsWith(".changes.jsonl"))
-                .anyMatch(name -> name.endsWith(".delegated.jsonl"));
+        undelete(Role.CLUSTER, "invoice");
+        Wait.until("the second", () -> !found(cluster.n1.audit(), "invoice").isEmpty());
+        assertThat(segments()).anyMatch(name -> name.endsWith(".changes.jsonl"));
+    }
+
+    private List<String> segments() {
+        return List.copyOf(
+                new AuditFiles(folder, Audit.SHELF_BYTES_MAX).lengths().keySet());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.posthouse.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -198,6 +199,10 @@ class TasksTest {
         assertThatThrownBy(validate::run).hasMessageContaining("tasks are running");
 
         assertThat(n1.find(start()).orElseThrow().state()).isEqualTo(State.RUNNING);
+
+        result.complete(TextNode.valueOf("done"));
+        Wait.until("their end", () -> n2.all().stream().allMatch(task -> task.state() == State.SUCCEEDED));
+        assertThatCode(validate::run).as("their places are free again").doesNotThrowAnyException();
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.testkit.RsaKey;
+import org.posthouse.mailauth.DkimKey;
 import org.posthouse.wire.Opening;
 
 class DkimKeysTest {
@@ -28,7 +28,7 @@ class DkimKeysTest {
     void keysAreKeptForTheOwnerAloneAndTheNewestSigns(@TempDir Path folder) throws IOException {
         DkimKeys keys = new DkimKeys(folder.resolve("dkim"));
         for (String selector : List.of("ph20260101", "ph20270101", "ph20260601")) {
-            byte[] encoded = RsaKey.encoded().getBytes(StandardCharsets.US_ASCII);
+            byte[] encoded = DkimKey.make("example.org", selector).encoded().getBytes(StandardCharsets.US_ASCII);
             byte[] _ = keys.call(null, opening("do", "add", "domain", "example.org", "selector", selector), encoded);
         }
         assertThat(keys.key("example.org").orElseThrow().selector()).isEqualTo("ph20270101");

@@ -36,9 +36,7 @@ public final class PacemakerCluster extends RunningCluster {
     private static final Duration ENDED_LIMIT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration DEVICE_POLL = Duration.ofMillis(50);
-    /// Far less than a process needs before it can serve.
-    private static final Duration WATCH_POLL = Duration.ofMillis(100);
-
+    private static final Duration WATCH_POLL = Duration.ofMillis(20);
     private static final String SERVER = "vs1";
     /// RFC 2544 section C.2.2: for measurements, never routed.
     private static final String NETWORKS = "198.19.";
@@ -330,7 +328,7 @@ public final class PacemakerCluster extends RunningCluster {
         }
     }
 
-    /// Counts how many processes of the virtual server there are at once.
+    /// Counts how many processes of the virtual server there are at once, as often as it can.
     private void watch() {
         while (!ended) {
             try {
