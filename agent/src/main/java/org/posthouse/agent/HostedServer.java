@@ -106,7 +106,7 @@ final class HostedServer implements AutoCloseable {
         this.repairs = new BodyRepairs(
                 name, around.folder().resolveSibling("repair"), this::group, this::others, around.bodies());
         this.services =
-                new Services(name, Services.Threads.OWN, Services.Patience.DEFAULT, Pulse::millis, around.halt());
+                new Services(name, Services.Threads.OWN, Services.Patience.DEFAULT, Pulse::millis, around.halt()::halt);
     }
 
     String name() {

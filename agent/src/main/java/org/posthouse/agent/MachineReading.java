@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.posthouse.support.NodeFacts;
 import org.posthouse.support.NodeFacts.Duty;
 import org.posthouse.support.OperatingSystem;
-import org.posthouse.wire.Join;
 import org.posthouse.wire.TlsIdentity;
 
 /// What Linux tells of a machine in `/proc` and `/sys`. What it does not tell is left empty.
@@ -230,7 +229,7 @@ final class MachineReading {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(one -> one.toString().endsWith(".pem")
                             && !one.endsWith(TlsIdentity.ACME_FILE)
-                            && !one.endsWith(Join.SERVER_CHAIN_FILE))
+                            && !one.endsWith(TlsIdentity.SERVER_CHAIN_FILE))
                     .sorted()
                     .toList()) {
                 try (InputStream in = Files.newInputStream(file)) {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.mailstore.MailStore;
 
 /// Opens the resources of one virtual server on this node.
 ///
@@ -16,7 +17,7 @@ import org.posthouse.cluster.VirtualServer;
 record ResourceOpener(
         String virtualServer,
         String node,
-        LocalStore store,
+        MailStore store,
         Collection<ResourceType<ServiceContext>> types,
         ServiceContext.Lease lease,
         ServiceContext.Housekeeper housekeeper,

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ResourceActions;
@@ -55,7 +56,7 @@ final class Services implements AutoCloseable {
     private final Threads threads;
     private final Patience patience;
     private final LongSupplier clock;
-    private final NodeSettings.Halt halt;
+    private final Consumer<String> halt;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition settled = lock.newCondition();
     private final SortedMap<String, RunningResource> running = new TreeMap<>(); // under lock, as all below
@@ -69,7 +70,7 @@ final class Services implements AutoCloseable {
 
     /// @param clock milliseconds of a monotonic clock
     /// @param halt ends the process when a resource hangs for good
-    Services(String virtualServer, Threads threads, Patience patience, LongSupplier clock, NodeSettings.Halt halt) {
+    Services(String virtualServer, Threads threads, Patience patience, LongSupplier clock, Consumer<String> halt) {
         this.virtualServer = virtualServer;
         this.threads = threads;
         this.patience = patience;
@@ -376,7 +377,7 @@ final class Services implements AutoCloseable {
         if (missing) {
             threads.start("open-" + virtualServer, this::openMissing);
         }
-        hung.ifPresent(halt::halt);
+        hung.ifPresent(halt);
     }
 
     private void tick(RunningResource each, long now) {

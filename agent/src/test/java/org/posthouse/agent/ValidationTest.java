@@ -25,7 +25,7 @@ import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Authority;
-import org.posthouse.wire.Join;
+import org.posthouse.wire.TlsIdentity;
 
 /// A cluster in one process is validated: what its nodes tell, and that all of them are on one machine.
 @Timeout(300)
@@ -37,7 +37,9 @@ class ValidationTest {
     void theCertificateForClientsIsJudgedAtThePorts(@TempDir Path tls) throws IOException {
         Authority.create(tls, "test")
                 .issueServer(
-                        List.of("mail.test"), tls.resolve(Join.SERVER_KEY_FILE), tls.resolve(Join.SERVER_CHAIN_FILE));
+                        List.of("mail.test"),
+                        tls.resolve(TlsIdentity.SERVER_KEY_FILE),
+                        tls.resolve(TlsIdentity.SERVER_CHAIN_FILE));
         assertThat(MachineReading.certificates(tls)).singleElement().matches(one -> one.of()
                 .endsWith("ca.pem"));
     }

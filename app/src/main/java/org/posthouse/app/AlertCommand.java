@@ -99,7 +99,7 @@ final class AlertCommand extends OperatorCommand {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "List the receivers and recent alerts.")
     int list(@Mixin DirOption dir, @Mixin JsonOption json) throws IOException {
         try (ClusterControl control = ClusterControl.open(dir.open())) {
-            NodeMonitoring.Listed all = NodeMonitoring.alerts(control);
+            NodeMonitoring.Listed all = MonitoringClient.alerts(control);
             TextTable receivers = new TextTable("RECEIVER", "BY", "FROM", "TO");
             all.receivers()
                     .forEach(one -> receivers.row(
@@ -136,7 +136,7 @@ final class AlertCommand extends OperatorCommand {
             throws IOException {
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             List<NodeMonitoring.Tested> results =
-                    NodeMonitoring.test(control, name.orElse("").toLowerCase(Locale.ROOT));
+                    MonitoringClient.test(control, name.orElse("").toLowerCase(Locale.ROOT));
             if (results.isEmpty()) {
                 throw new IOException("there is no receiver " + name.orElse("yet") + "; see 'posthouse alert add'");
             }

@@ -1,13 +1,9 @@
 package org.posthouse.app;
 
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Locale;
-import java.util.Stack;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.ArgSpec;
 
 /// An amount of storage as people write it: `1GB`, `1.5 gb`, `500M`, `none`. A kB has 1,024 bytes and a GB 2^30,
 /// with or without an `i`, as mail clients count quotas.
@@ -46,43 +42,5 @@ record ByteSize(long bytes) {
         int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, UNITS.length() - 1);
         String name = unit == 0 ? "bytes" : unit == 1 ? "kB" : UNITS.charAt(unit) + "B";
         return (bytes >> (10 * unit)) + " " + name;
-    }
-
-    /// For options and parameters.
-    static final class Converter implements CommandLine.ITypeConverter<ByteSize> {
-        @Override
-        public ByteSize convert(String value) {
-            try {
-                return parse(value);
-            } catch (IllegalArgumentException e) {
-                throw new CommandLine.TypeConversionException(e.getMessage());
-            }
-        }
-    }
-
-    /// Takes `1 GB`, which the shell makes two words of, as one.
-    static final class Words implements CommandLine.IParameterConsumer {
-        private static final Pattern UNIT = Pattern.compile("(?i)[KMGT]?I?B|[KMGT]|bytes");
-
-        @Override
-        @SuppressWarnings("JdkObsolete")
-        // Justification: picocli hands over a Stack.
-        public void consumeParameters(Stack<String> words, ArgSpec argument, CommandLine.Model.CommandSpec command) {
-            if (words.isEmpty()) {
-                throw new CommandLine.MissingParameterException(
-                        command.commandLine(), List.of(argument), "a size is missing: " + FORM);
-            }
-            String size = words.pop();
-            if (!words.isEmpty()
-                    && size.matches("[\\d.,]+")
-                    && UNIT.matcher(words.peek()).matches()) {
-                size += words.pop();
-            }
-            try {
-                argument.setValue(parse(size));
-            } catch (IllegalArgumentException e) {
-                throw new CommandLine.ParameterException(command.commandLine(), e.getMessage(), e);
-            }
-        }
     }
 }

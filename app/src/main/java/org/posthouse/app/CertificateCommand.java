@@ -201,7 +201,7 @@ final class CertificateCommand extends OperatorCommand {
             description = "Show each port's certificate, the next renewal, and failures.")
     int show(@Mixin DirOption dir, @Mixin JsonOption json) throws IOException {
         try (ClusterControl control = ClusterControl.open(dir.open())) {
-            return print(CertificateReport.ask(control), json);
+            return print(MonitoringClient.certificates(control), json);
         }
     }
 
@@ -233,7 +233,8 @@ final class CertificateCommand extends OperatorCommand {
         boolean lagging;
         do {
             Thread.sleep(POLL);
-            report = CertificateReport.of(acme, CertificateReport.ask(control).ports());
+            report = CertificateReport.of(
+                    acme, MonitoringClient.certificates(control).ports());
             lagging = report.ports().stream().anyMatch(report::lags);
         } while (lagging && Instant.now().isBefore(end));
         int printed = print(report, json);

@@ -1,8 +1,6 @@
 package org.posthouse.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -24,7 +22,6 @@ import org.posthouse.cluster.Acme;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
-import org.posthouse.wire.Opening;
 
 /// What mail clients are shown, and how ACME stands: `certificates` in `status --json`. Times are milliseconds since
 /// 1970.
@@ -35,7 +32,6 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
     static final String KIND = "certificates";
     static final CertificateReport NONE = new CertificateReport(List.of(), Optional.empty());
 
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final long DELIVERY_MILLIS = 60_000;
     private static final long WARNING_MILLIS_MAX = Duration.ofDays(30).toMillis();
 
@@ -85,22 +81,6 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
                                 current,
                                 acme.nextKey().map(KeyChoice::tlsa),
                                 failures)));
-    }
-
-    /// As a node has it.
-    static CertificateReport ask(ClusterControl control) throws IOException {
-        return Reports.JSON.readValue(
-                control.<byte[]>call(node -> node.call(new Opening(KIND, new TreeMap<>()), new byte[0], DEADLINE)),
-                CertificateReport.class);
-    }
-
-    /// Adds it to a status, unless the nodes are of a release without it.
-    static void addTo(ObjectNode status, ClusterControl control) {
-        try {
-            status.set(KIND, Reports.JSON.valueToTree(ask(control)));
-        } catch (IOException _) {
-            status.putNull(KIND);
-        }
     }
 
     static CertificateReport in(JsonNode status) {

@@ -37,7 +37,7 @@ final class ClusterCommand extends OperatorCommand {
                     List<String> virtualServers,
             @Option(
                             names = "--domain",
-                            converter = HostNames.Domain.class,
+                            converter = Converters.Domain.class,
                             paramLabel = "DOMAIN",
                             required = true,
                             split = ",",

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.posthouse.app.SampleCluster.ClientPorts;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.wire.Authority;
-import org.posthouse.wire.Join;
+import org.posthouse.wire.TlsIdentity;
 
 /// A sample cluster's folder: what lies where in it, and how it is made.
 ///
@@ -269,7 +269,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
         authority.issuePeer(peer, List.of(address), tls);
         authority.issueServer(
                 List.of(address, "127.0.0.1", "localhost"),
-                tls.resolve(Join.SERVER_KEY_FILE),
-                tls.resolve(Join.SERVER_CHAIN_FILE));
+                tls.resolve(TlsIdentity.SERVER_KEY_FILE),
+                tls.resolve(TlsIdentity.SERVER_CHAIN_FILE));
     }
 }

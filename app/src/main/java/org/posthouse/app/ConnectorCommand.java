@@ -15,6 +15,7 @@ import org.posthouse.cluster.Connector.Kind;
 import org.posthouse.cluster.Connector.Tls;
 import org.posthouse.cluster.MailFlowCommand;
 import org.posthouse.transport.Probe;
+import org.posthouse.wire.LogText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -248,7 +249,7 @@ final class ConnectorCommand extends OperatorCommand {
             if (json.wanted()) {
                 sayJson(new Tested(connector.name(), ok, steps));
             } else {
-                steps.forEach(step -> say((step.ok() ? "ok      " : "failed  ") + QueueCommand.plain(step.text())));
+                steps.forEach(step -> say((step.ok() ? "ok      " : "failed  ") + LogText.plain(step.text())));
             }
             return ok ? 0 : 1;
         }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.posthouse.dns.MailDns;
+import org.posthouse.wire.LogText;
 
 /// What a look at DNS has found of one record.
 ///
@@ -34,7 +35,7 @@ record DnsFinding(String record, String name, State state, String found, String 
     }
 
     DnsFinding {
-        found = QueueCommand.plain(found); // DNS may say anything
+        found = LogText.plain(found); // DNS may say anything
     }
 
     /// A record that is being looked at.

@@ -73,7 +73,7 @@ final class FolderCommand extends OperatorCommand {
         @Option(
                 names = "--quota",
                 paramLabel = "SIZE",
-                converter = ByteSize.Converter.class,
+                converter = Converters.Size.class,
                 description = "For it and the folders below it: " + ByteSize.FORM + ".")
         private ByteSize quota;
 

@@ -269,7 +269,7 @@ final class FrontEndCommand extends OperatorCommand {
             @Mixin TokenOption token,
             @Option(
                             names = "--host-name",
-                            converter = HostNames.Host.class,
+                            converter = Converters.Host.class,
                             paramLabel = "NAME",
                             required = true,
                             description = "The name in its greetings and first certificate, e.g. mail.example.org.")

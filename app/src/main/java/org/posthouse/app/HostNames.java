@@ -15,8 +15,6 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
 import org.posthouse.dns.OwnNetwork;
 import org.posthouse.mailauth.DomainNames;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /// Domains, hosts and networks as people type or paste them. All throw [IllegalArgumentException] with what is wrong.
 final class HostNames {
@@ -35,27 +33,6 @@ final class HostNames {
     /// @param address `HOST:PORT`
     /// @param implicitTls whether its scheme or its port means TLS from the first byte
     record Server(String address, boolean implicitTls) {}
-
-    /// For an option that is a host's name.
-    static final class Host implements ITypeConverter<String> {
-        @Override
-        public String convert(String typed) {
-            try {
-                return address(typed).isPresent() ? typed : ascii(typed);
-            } catch (IllegalArgumentException e) {
-                throw (TypeConversionException) new TypeConversionException(e.getMessage()).initCause(e);
-            }
-        }
-    }
-
-    /// For a domain that is to be the cluster's: the directory keeps its own script.
-    static final class Domain implements ITypeConverter<String> {
-        @Override
-        public String convert(String typed) {
-            var _ = new Host().convert(typed); // throws if DNS cannot have it
-            return bare(typed);
-        }
-    }
 
     /// A name without what is pasted around it (`@`, `https://`, a final dot), in lower case and its own script.
     static String bare(String typed) {

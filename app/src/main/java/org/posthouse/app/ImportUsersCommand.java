@@ -56,8 +56,8 @@ final class ImportUsersCommand implements Callable<Integer> {
             names = "--quota",
             paramLabel = "SIZE",
             defaultValue = "none",
-            converter = ByteSize.Converter.class,
-            parameterConsumer = ByteSize.Words.class,
+            converter = Converters.Size.class,
+            parameterConsumer = Converters.SizeWords.class,
             description = "For new users, e.g. " + ByteSize.FORM + " (default).")
     private ByteSize quota;
 

@@ -83,7 +83,7 @@ final class LdapCommand extends OperatorCommand {
 
     private static LdapSync.Report ask(ClusterControl control, Optional<LdapSource> tried, SyncOptions how)
             throws IOException {
-        return NodeProviders.ask(control, new NodeProviders.Question(tried, Optional.empty(), how.flags()))
+        return ProviderClient.ask(control, new NodeProviders.Question(tried, Optional.empty(), how.flags()))
                 .report()
                 .orElseThrow();
     }

@@ -48,7 +48,7 @@ abstract class MailFilesCommand implements Callable<Integer> {
             report = copy(
                     image,
                     user,
-                    TransferService.of(control, user),
+                    TransferClient.of(control, user),
                     spec.commandLine().getErr()::println);
         }
         PrintWriter out = spec.commandLine().getOut();

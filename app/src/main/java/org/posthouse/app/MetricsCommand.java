@@ -25,7 +25,7 @@ final class MetricsCommand implements Callable<Integer> {
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             spec.commandLine()
                     .getOut()
-                    .append(StatusMetrics.of(NodeMonitoring.complete(control.status(), control), "")
+                    .append(StatusMetrics.of(MonitoringClient.complete(control.status(), control), "")
                             .body())
                     .flush();
         }

@@ -13,6 +13,7 @@ import org.posthouse.wire.Authority;
 import org.posthouse.wire.CertifiedHosts;
 import org.posthouse.wire.Join;
 import org.posthouse.wire.JoinToken;
+import org.posthouse.wire.TlsIdentity;
 
 /// Fills a machine's folder for a node, as the first of a cluster or by joining one.
 ///
@@ -65,7 +66,8 @@ record NewMachine(Machine machine, Admitting.NodeClaims node) {
     static void certify(Authority authority, String peer, List<String> hosts, Path folder) throws IOException {
         Path tls = folder.resolve("tls");
         authority.issuePeer(peer, hosts, tls);
-        authority.issueServer(hosts, tls.resolve(Join.SERVER_KEY_FILE), tls.resolve(Join.SERVER_CHAIN_FILE));
+        authority.issueServer(
+                hosts, tls.resolve(TlsIdentity.SERVER_KEY_FILE), tls.resolve(TlsIdentity.SERVER_CHAIN_FILE));
     }
 
     /// @param file what the caller writes last

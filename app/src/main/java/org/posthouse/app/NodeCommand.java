@@ -359,7 +359,7 @@ final class NodeCommand extends OperatorCommand {
                     }
                 };
         RecoveryJournal.requireNone(setup);
-        NodeProcess.run(setup);
+        NodeProcess.run(setup, RemoteCommands::new);
         return CommandLine.ExitCode.OK;
     }
 

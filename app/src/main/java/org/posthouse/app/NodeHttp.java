@@ -5,11 +5,13 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
 import org.posthouse.admin.ClientSettings;
 import org.posthouse.admin.ClientSetup;
+import org.posthouse.admin.Commands;
 import org.posthouse.admin.Guard;
 import org.posthouse.admin.GuardedOperations;
 import org.posthouse.admin.HttpServer;
@@ -40,13 +42,15 @@ final class NodeHttp implements LinkService {
     private static final Duration QUERY_MAX = Duration.ofSeconds(2);
 
     private final ServingNode node;
+    private final Function<ServingNode, Commands> commands;
     private final Monitoring monitoring;
     private final Tasks tasks;
     private final Access access;
     private HttpServer server;
 
-    NodeHttp(ServingNode node, Access access, Monitoring monitoring) {
+    NodeHttp(ServingNode node, Function<ServingNode, Commands> commands, Access access, Monitoring monitoring) {
         this.node = node;
+        this.commands = commands;
         this.access = access;
         this.monitoring = monitoring;
         this.tasks = new Tasks(node.node(), node::links, InstantSource.system());
@@ -86,7 +90,7 @@ final class NodeHttp implements LinkService {
     private synchronized HttpServer server() {
         if (server == null) {
             Guard guard = new AccessGuard(access);
-            Operations operations = new GuardedOperations(new RemoteCommands(node), guard, tasks);
+            Operations operations = new GuardedOperations(commands.apply(node), guard, tasks);
             server = new HttpServer(List.of(
                     new ClientSetup(address -> ClientSettings.of(node.image(), node.status(), address)),
                     new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE),

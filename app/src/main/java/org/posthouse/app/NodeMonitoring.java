@@ -7,8 +7,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.monitoring.Activity;
@@ -27,10 +25,9 @@ import org.posthouse.wire.Opening;
 /// Wires a node to `monitoring`. The call `monitoring` has the field `do`: `activity`, `alerts`, or `test` (with
 /// `receiver`, `""` for all). Answers are JSON.
 final class NodeMonitoring implements Monitor.Node, LinkService {
-    private static final String KIND = "monitoring";
+    static final String KIND = "monitoring";
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
-    private static final Duration TEST_DEADLINE = Duration.ofMinutes(3);
 
     private final String name;
     private final NodeAgent agent;
@@ -137,32 +134,5 @@ final class NodeMonitoring implements Monitor.Node, LinkService {
                                 channel.to(),
                                 channel.attempt(notice).orElse(""))))
                 .toList();
-    }
-
-    /// Adds certificates, activity and troubles to a status, as far as the nodes' release knows them.
-    static JsonNode complete(JsonNode basic, ClusterControl control) {
-        ObjectNode status = (ObjectNode) basic;
-        CertificateReport.addTo(status, control);
-        try {
-            status.set(Activity.FIELD, ask(control, Map.of("do", "activity"), DEADLINE, JsonNode.class));
-        } catch (IOException _) {
-            status.putNull(Activity.FIELD);
-        }
-        return Troubles.addTo(status);
-    }
-
-    static Listed alerts(ClusterControl control) throws IOException {
-        return ask(control, Map.of("do", "alerts"), DEADLINE, Listed.class);
-    }
-
-    static List<Tested> test(ClusterControl control, String receiver) throws IOException {
-        return List.of(ask(control, Map.of("do", "test", "receiver", receiver), TEST_DEADLINE, Tested[].class));
-    }
-
-    private static <T> T ask(ClusterControl control, Map<String, String> fields, Duration deadline, Class<T> type)
-            throws IOException {
-        byte[] answer =
-                control.call(node -> node.call(new Opening(KIND, new TreeMap<>(fields)), new byte[0], deadline));
-        return Reports.JSON.readValue(answer, type);
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.posthouse.admin.Audit;
+import org.posthouse.admin.Commands;
 import org.posthouse.agent.GenericService;
 import org.posthouse.agent.IpAddress;
 import org.posthouse.agent.NodeAgent;
@@ -79,6 +80,7 @@ final class NodeProcess {
 
     private final NodeSetup setup;
     private final Optional<Outside> outside;
+    private final Function<ServingNode, Commands> commands;
     private final CompletableFuture<NodeAgent> agent = new CompletableFuture<>();
     private final CompletableFuture<TransportType> transports = new CompletableFuture<>();
     private final Outgoing outgoing = new VacationReplies(
@@ -97,23 +99,31 @@ final class NodeProcess {
     /// @param listen address on which mail clients are listened for
     record Outside(Warrant warrant, String listen) {}
 
-    private NodeProcess(NodeSetup setup, Optional<Outside> outside) {
+    private NodeProcess(NodeSetup setup, Optional<Outside> outside, Function<ServingNode, Commands> commands) {
         this.setup = setup;
+        this.commands = commands;
         this.trace = new TraceService(setup.folder());
         this.outside = outside;
     }
 
     /// Runs until the process is told to end.
-    static void run(NodeSetup setup) throws IOException, InterruptedException {
-        awaitEnd(setup, new NodeProcess(setup, Optional.empty()).startAsProcess(), () -> {});
+    ///
+    /// @param commands what the API and the console can have it do
+    static void run(NodeSetup setup, Function<ServingNode, Commands> commands)
+            throws IOException, InterruptedException {
+        awaitEnd(setup, new NodeProcess(setup, Optional.empty(), commands).startAsProcess(), () -> {});
     }
 
     /// The same, started by a third-party cluster service.
     ///
     /// @param begun called with the node; what it returns is called when the node has ended
-    static void run(NodeSetup setup, Outside outside, Function<NodeAgent, Runnable> begun)
+    static void run(
+            NodeSetup setup,
+            Function<ServingNode, Commands> commands,
+            Outside outside,
+            Function<NodeAgent, Runnable> begun)
             throws IOException, InterruptedException {
-        NodeAgent agent = new NodeProcess(setup, Optional.of(outside)).startAsProcess();
+        NodeAgent agent = new NodeProcess(setup, Optional.of(outside), commands).startAsProcess();
         awaitEnd(setup, agent, begun.apply(agent));
     }
 
@@ -133,8 +143,8 @@ final class NodeProcess {
     }
 
     /// Starts the node in this process.
-    static NodeAgent start(NodeSetup setup) throws IOException {
-        return new NodeProcess(setup, Optional.empty()).start();
+    static NodeAgent start(NodeSetup setup, Function<ServingNode, Commands> commands) throws IOException {
+        return new NodeProcess(setup, Optional.empty(), commands).start();
     }
 
     /// With what a process has one of.
@@ -226,7 +236,7 @@ final class NodeProcess {
             LinkServices services, PeerIdentity identity, WebType web, Function<ServingNode, NodeAccess> access)
             throws IOException {
         ServingNode node = new ServingNode(setup, agent.join(), identity, monitoring::status);
-        new NodeHttp(node, access.apply(node).start(services), monitoring.monitor()).register(services, web);
+        new NodeHttp(node, commands, access.apply(node).start(services), monitoring.monitor()).register(services, web);
     }
 
     private void monitor(

@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -38,16 +37,15 @@ import org.slf4j.LoggerFactory;
 
 /// A node's dealings with the identity providers: log-ins, the coordinator's regular syncs, and operators' calls.
 final class NodeProviders implements ProviderCluster, LinkService {
-    private static final String KIND = "providers";
+    static final String KIND = "providers";
     private static final Logger LOG = LoggerFactory.getLogger(NodeProviders.class);
-    private static final JsonMapper JSON =
+    static final JsonMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
 
     /// Two silent servers leave time for the cache within a front end's patience.
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration CALL_WITHIN = Duration.ofMinutes(10);
     private static final Duration PROBE_EVERY = Duration.ofSeconds(5);
     private static final Duration KEYS_EVERY = Duration.ofMinutes(5);
 
@@ -147,22 +145,6 @@ final class NodeProviders implements ProviderCluster, LinkService {
     @Override
     public String open(String sealed) throws IOException {
         return secrets.open(Keyring.Purpose.LDAP, sealed);
-    }
-
-    /// Has a node ask a provider.
-    ///
-    /// @throws IOException with the reason if that fails
-    static Answer ask(ClusterControl control, Question question) throws IOException {
-        if (control.image().featureLevel() < Providers.LEVEL) {
-            throw new IOException("this works once every node runs this release");
-        }
-        byte[] request = JSON.writeValueAsBytes(question);
-        byte[] said = control.call(node -> node.call(new Opening(KIND, new TreeMap<>()), request, CALL_WITHIN));
-        Answer answer = JSON.readValue(said, Answer.class);
-        if (!answer.failure().isEmpty()) {
-            throw new IOException(answer.failure());
-        }
-        return answer;
     }
 
     @Override

@@ -97,7 +97,7 @@ final class OidcCommand extends OperatorCommand {
             if (!provider.keysFrom().equals(OidcProvider.FILE)) {
                 var question = new NodeProviders.Question(Optional.empty(), Optional.of(provider), Set.of());
                 provider =
-                        provider.withKeys(NodeProviders.ask(control, question).keys());
+                        provider.withKeys(ProviderClient.ask(control, question).keys());
             }
             return apply(control, json, Optional.of(provider), client);
         }

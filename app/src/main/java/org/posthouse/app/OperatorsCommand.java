@@ -15,6 +15,7 @@ import org.posthouse.wire.Join;
 import org.posthouse.wire.JoinToken;
 import org.posthouse.wire.LinkServices;
 import org.posthouse.wire.PeerIdentity;
+import org.posthouse.wire.TlsIdentity;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,8 +58,8 @@ final class OperatorsCommand extends OperatorCommand {
         Admitting.Welcome welcome =
                 Admitting.read(Join.with(parsed, List.of("127.0.0.1"), new byte[0], tls), Admitting.Welcome.class);
         // No mail client connects to an operator.
-        Files.delete(tls.resolve(Join.SERVER_KEY_FILE));
-        Files.delete(tls.resolve(Join.SERVER_CHAIN_FILE));
+        Files.delete(tls.resolve(TlsIdentity.SERVER_KEY_FILE));
+        Files.delete(tls.resolve(TlsIdentity.SERVER_CHAIN_FILE));
         machine.know(welcome.nodes());
         return say("You are " + parsed.peer().replace(':', ' ') + " of " + welcome.clusterName()
                 + ". Try:\n  posthouse status --dir " + machine.dir());

@@ -18,7 +18,7 @@ import org.posthouse.replication.Durable;
 import org.posthouse.replication.SharedFolder;
 import org.posthouse.wire.Authority;
 import org.posthouse.wire.BootClock;
-import org.posthouse.wire.Join;
+import org.posthouse.wire.TlsIdentity;
 
 /// A virtual server that a third-party cluster service starts, on whichever machine it decides: a cluster of one node
 /// with one virtual server, all of it in a folder that every one of those machines can mount:
@@ -56,7 +56,7 @@ record OutsideServer(Path dir) {
                 domains);
         OwnFolder.make(dir);
         Authority authority = Authority.create(authority(), settings.name());
-        authority.issueServer(List.of(hostName), tls(Join.SERVER_KEY_FILE), tls(Join.SERVER_CHAIN_FILE));
+        authority.issueServer(List.of(hostName), tls(TlsIdentity.SERVER_KEY_FILE), tls(TlsIdentity.SERVER_CHAIN_FILE));
         Machine machine = new Machine(dir);
         authority.issuePeer("operator:admin", List.of(HOST), dir.resolve("operator/tls"));
         machine.know(settings.name(), HOST, settings.linkPort());
@@ -156,7 +156,7 @@ record OutsideServer(Path dir) {
         }
         Files.createDirectories(own);
         Authority.open(authority()).issuePeer("node:" + setup.name(), List.of(HOST), own);
-        for (String file : List.of(Join.SERVER_KEY_FILE, Join.SERVER_CHAIN_FILE)) {
+        for (String file : List.of(TlsIdentity.SERVER_KEY_FILE, TlsIdentity.SERVER_CHAIN_FILE)) {
             Files.copy(tls(file), own.resolve(file));
         }
     }

@@ -23,7 +23,7 @@ final class Processes {
     ///
     /// @param folder of the node or front end
     /// @param jvmOptions memory and logging
-    /// @param arguments of [Main]
+    /// @param arguments the main class, and what it is given
     static ProcessHandle start(Path folder, List<String> jvmOptions, List<String> arguments) throws IOException {
         Path run = Files.createDirectories(folder.resolve("run"));
         Path log = Files.createDirectories(folder.resolve("log"));
@@ -36,7 +36,7 @@ final class Processes {
                 "setsid",
                 javaExecutable()));
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(arguments);
         ProcessBuilder process = new ProcessBuilder(command);
         // RocksDB unpacks its library there; in /tmp each process that is killed would leave a copy of 15 MB.

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.quarantine.QuarantineReport;
 import org.posthouse.wire.Csv;
+import org.posthouse.wire.LogText;
 
 /// Quarantine and incidents for a terminal.
 final class QuarantineText {
@@ -30,7 +31,7 @@ final class QuarantineText {
 
     /// A row of strangers' texts.
     static void row(TextTable table, String... cells) {
-        table.row(Stream.of(cells).map(QueueCommand::plain).toArray(String[]::new));
+        table.row(Stream.of(cells).map(LogText::plain).toArray(String[]::new));
     }
 
     static String table(List<Listed> found, int max, boolean reasons) {
@@ -48,7 +49,7 @@ final class QuarantineText {
                     whom.getFirst() + (whom.size() > 1 ? " and " + (whom.size() - 1) + " more" : ""),
                     each.subject());
             if (reasons) {
-                table.note(QueueCommand.plain(each.reason()));
+                table.note(LogText.plain(each.reason()));
             }
         }
         return table + (found.size() < max ? "" : "\nThere may be more: --max.\n");
@@ -99,7 +100,7 @@ final class QuarantineText {
                         "  Released to: " + String.join(", ", message.released()),
                         "  Taken from:  " + String.join(", ", message.mailboxes()))
                 .filter(line -> !line.matches("[^:]*: +"))
-                .map(QueueCommand::plain)
+                .map(LogText::plain)
                 .collect(Collectors.joining("\n"));
     }
 
@@ -113,7 +114,7 @@ final class QuarantineText {
             lines.add("  most from: " + counts(report.senders()));
             lines.add("  most for: " + counts(report.recipients()));
         }
-        return lines.stream().map(QueueCommand::plain).collect(Collectors.joining("\n"));
+        return lines.stream().map(LogText::plain).collect(Collectors.joining("\n"));
     }
 
     private static String counts(Map<String, Long> counts) {

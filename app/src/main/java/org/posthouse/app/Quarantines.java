@@ -153,7 +153,8 @@ final class Quarantines implements DigestReplies {
             int released = owned(name).isPresent()
                     ? carryOut(name, request, user.get())
                     : QuarantineService.ask(owner(server), user.get(), name, request, Integer.class, REPLY_WITHIN);
-            Trace.note(reply, Trace.Event.DELIVERED, List.of(address), QuarantineText.messages(released) + " released");
+            String what = released + (released == 1 ? " message" : " messages") + " released";
+            Trace.note(reply, Trace.Event.DELIVERED, List.of(address), what);
         } catch (StoreException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

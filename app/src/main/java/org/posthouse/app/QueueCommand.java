@@ -13,6 +13,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.transport.QueueView;
 import org.posthouse.transport.QueueView.Filter;
 import org.posthouse.transport.QueueView.Order;
+import org.posthouse.wire.LogText;
 import org.posthouse.wire.Opening;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,8 +79,8 @@ final class QueueCommand extends OperatorCommand {
                     message.virtualServer(),
                     age(message),
                     Long.toString(message.bytes()),
-                    message.sender().isEmpty() ? "<>" : plain(message.sender()),
-                    plain(first.to()) + (more > 0 ? " and " + more + " more" : ""),
+                    message.sender().isEmpty() ? "<>" : LogText.plain(message.sender()),
+                    LogText.plain(first.to()) + (more > 0 ? " and " + more + " more" : ""),
                     message.held() ? "held" : state(first));
         }
         return say(found.size() < max ? table : table.toString() + "\nThere may be more: --max, --destination.\n");
@@ -102,15 +103,16 @@ final class QueueCommand extends OperatorCommand {
             text.append(message.id()).append(" in the queue of ").append(message.virtualServer());
             text.append(message.held() ? ", held back" : "").append('\n');
             text.append("  from <")
-                    .append(plain(message.sender()))
+                    .append(LogText.plain(message.sender()))
                     .append(">, ")
                     .append(message.bytes());
             text.append(" bytes, came ")
                     .append(Instant.ofEpochMilli(message.enteredMillis()))
                     .append('\n');
             for (QueueView.Recipient each : message.recipients()) {
-                text.append("  for <").append(plain(each.to())).append(">");
-                text.append(each.to().equals(each.address()) ? "" : ", sent to <" + plain(each.address()) + ">");
+                text.append("  for <").append(LogText.plain(each.to())).append(">");
+                text.append(
+                        each.to().equals(each.address()) ? "" : ", sent to <" + LogText.plain(each.address()) + ">");
                 text.append(": ").append(state(each)).append('\n');
             }
         }
@@ -206,23 +208,6 @@ final class QueueCommand extends OperatorCommand {
     private static String state(QueueView.Recipient each) {
         String next =
                 each.nextSeconds() == 0 ? "next try at once" : "next try in " + (each.nextSeconds() + 59) / 60 + " min";
-        return each.last().isEmpty() ? "not tried yet" : plain(each.last()) + "; " + next;
-    }
-
-    /// Text of strangers: nothing in it moves a cursor, colours a screen, or turns what follows around.
-    static String plain(String text) {
-        return text.codePoints()
-                .map(c -> switch (Character.getType(c)) {
-                    case Character.CONTROL,
-                            Character.FORMAT,
-                            Character.LINE_SEPARATOR,
-                            Character.PARAGRAPH_SEPARATOR,
-                            Character.SURROGATE,
-                            Character.PRIVATE_USE,
-                            Character.UNASSIGNED -> '?';
-                    default -> c;
-                })
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        return each.last().isEmpty() ? "not tried yet" : LogText.plain(each.last()) + "; " + next;
     }
 }

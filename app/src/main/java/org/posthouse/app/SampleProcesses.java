@@ -72,6 +72,7 @@ final class SampleProcesses {
                 folder.process(name),
                 options,
                 List.of(
+                        Main.class.getName(),
                         node ? "node" : "front-end",
                         "run",
                         name,

@@ -71,7 +71,7 @@ final class ServerCommand extends OperatorCommand {
             @Mixin DirOption dir,
             @Option(
                             names = "--domain",
-                            converter = HostNames.Domain.class,
+                            converter = Converters.Domain.class,
                             paramLabel = "DOMAIN",
                             required = true,
                             split = ",",
@@ -79,7 +79,7 @@ final class ServerCommand extends OperatorCommand {
                     List<String> domains,
             @Option(
                             names = "--host-name",
-                            converter = HostNames.Host.class,
+                            converter = Converters.Host.class,
                             paramLabel = "NAME",
                             description = "The host name that clients use (default: NAME.DOMAIN).")
                     Optional<String> hostName,
@@ -199,7 +199,7 @@ final class ServerCommand extends OperatorCommand {
         OutsideWarrant warrant =
                 new OutsideWarrant(server.dir().toString(), support, () -> ours(taken), NodeProcess::halt);
         warrant.start();
-        NodeProcess.run(setup, new NodeProcess.Outside(warrant, listen), agent -> {
+        NodeProcess.run(setup, RemoteCommands::new, new NodeProcess.Outside(warrant, listen), agent -> {
             running.complete(agent);
             return taken::close;
         });

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.Setting;
+import org.posthouse.wire.LogText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -178,6 +179,6 @@ final class SettingsCommand extends OperatorCommand {
     }
 
     private static String shown(String value) {
-        return value.isEmpty() ? "''" : QueueCommand.plain(value);
+        return value.isEmpty() ? "''" : LogText.plain(value);
     }
 }

@@ -54,7 +54,7 @@ final class SetupNetwork {
     @Option(
             names = "--host-name",
             paramLabel = "NAME",
-            converter = HostNames.Host.class,
+            converter = Converters.Host.class,
             description = "The name that mail programs and other servers use (default: mail.DOMAIN).")
     private Optional<String> hostName = Optional.empty();
 

@@ -77,7 +77,7 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private JsonNode ask(ClusterControl control) throws IOException, InterruptedException {
-        return NodeMonitoring.complete(
+        return MonitoringClient.complete(
                 wait == null ? control.status() : awaitWell(control, Duration.ofSeconds(wait)), control);
     }
 

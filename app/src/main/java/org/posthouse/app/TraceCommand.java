@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.directory.Addresses;
 import org.posthouse.wire.Csv;
+import org.posthouse.wire.LogText;
 import org.posthouse.wire.Opening;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -199,7 +200,7 @@ final class TraceCommand implements Callable<Integer> {
                             step.recipients().isEmpty() ? "" : whom,
                             step.text()));
         }
-        return lines.stream().map(QueueCommand::plain).collect(Collectors.joining("\n"));
+        return lines.stream().map(LogText::plain).collect(Collectors.joining("\n"));
     }
 
     private void tell(String remark) {

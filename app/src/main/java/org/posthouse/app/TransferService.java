@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
@@ -23,8 +22,8 @@ import org.posthouse.wire.Opening;
 /// `virtual-server` and `version`, that of the caller's image.
 record TransferService(NodeAgent agent) implements LinkService {
     static final String KIND = "transfer";
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
-    private static final Duration OWNER_WITHIN = Duration.ofSeconds(90);
+    static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+    static final Duration OWNER_WITHIN = Duration.ofSeconds(90);
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
@@ -43,16 +42,6 @@ record TransferService(NodeAgent agent) implements LinkService {
         return TransferRequests.answer(agent.ownedStore(server).orElseThrow(() -> noOwner(server)), request);
     }
 
-    /// A user's mail, from the command line.
-    static UserMail of(ClusterControl control, User user) {
-        return new UserMail(owner(control, user.virtualServer()), user.address(), user.storedAs(), OWNER_WITHIN);
-    }
-
-    /// The same by a name in the store, such as that of the shared folders.
-    static UserMail of(ClusterControl control, String server, String storedAs) {
-        return new UserMail(owner(control, server), storedAs, storedAs, OWNER_WITHIN);
-    }
-
     /// A user's mail, from any node.
     static UserMail of(NodeAgent agent, User user) {
         String server = user.virtualServer();
@@ -67,22 +56,6 @@ record TransferService(NodeAgent agent) implements LinkService {
         return new UserMail(owner, user.address(), user.storedAs(), OWNER_WITHIN);
     }
 
-    private static UserMail.Owner owner(ClusterControl control, String server) {
-        AtomicReference<ClusterImage> known = new AtomicReference<>();
-        return (request, again) -> {
-            if (control.restricted()) {
-                return refusal("a restricted operator may not read or write users' mail");
-            }
-            if (again || known.get() == null) {
-                synchronized (control) {
-                    known.set(control.image());
-                }
-            }
-            ClusterImage image = known.get();
-            return control.own(node(image, server)).call(head(image, server), request, ANSWER_WITHIN);
-        };
-    }
-
     /// The node that owns a virtual server.
     static String node(ClusterImage image, String server) throws IOException {
         return Optional.ofNullable(image.virtualServers().get(server))
@@ -91,12 +64,12 @@ record TransferService(NodeAgent agent) implements LinkService {
                 .node();
     }
 
-    private static Opening head(ClusterImage image, String server) {
+    static Opening head(ClusterImage image, String server) {
         return new Opening(
                 KIND, new TreeMap<>(Map.of("virtual-server", server, "version", Long.toString(image.version()))));
     }
 
-    private static byte[] refusal(String why) {
+    static byte[] refusal(String why) {
         return TransferRequests.refusal(new StoreException(StoreException.Kind.REFUSED, why));
     }
 

@@ -1,19 +1,13 @@
 package org.posthouse.app;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
-import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.pop3.UidlImport;
@@ -27,9 +21,6 @@ import org.posthouse.wire.Opening;
 /// @param stores of the virtual servers whose IMAP is online here
 record UidlService(Function<String, Optional<MailStore>> stores) implements LinkService {
     static final String KIND = "uidls";
-
-    /// The owner reads the header of every message.
-    private static final Duration DEADLINE = Duration.ofMinutes(30);
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
@@ -49,26 +40,5 @@ record UidlService(Function<String, Optional<MailStore>> stores) implements Link
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }
-    }
-
-    /// Has the owner do it.
-    static UidlImport.Result carry(ClusterControl control, DirectoryImage.User user, List<UidlImport.Old> old)
-            throws IOException {
-        String owner = control.image()
-                .virtualServers()
-                .get(user.virtualServer())
-                .opened()
-                .orElseThrow(() -> new IOException("the user's virtual server has no owner yet"))
-                .node();
-        ByteArrayOutputStream request = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(request);
-        for (UidlImport.Old each : old) {
-            out.writeLong(each.fingerprint());
-            out.writeUTF(each.uidl());
-        }
-        Opening head = new Opening(
-                KIND, new TreeMap<>(Map.of("virtual-server", user.virtualServer(), "user", user.address())));
-        ByteBuffer answer = ByteBuffer.wrap(control.own(owner).call(head, request.toByteArray(), DEADLINE));
-        return new UidlImport.Result(answer.getInt(), answer.getInt());
     }
 }

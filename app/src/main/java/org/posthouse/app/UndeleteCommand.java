@@ -64,7 +64,7 @@ final class UndeleteCommand extends OperatorCommand {
                 String server = ClusterControl.virtualServer(control.status(), parts[1])
                         .path("name")
                         .asText();
-                return new Account(new DeletedMail(TransferService.of(control, server, parts[0])), 0);
+                return new Account(new DeletedMail(TransferClient.of(control, server, parts[0])), 0);
             }
             String address = Accounts.address(image, user);
             control.requireAccount(address);
@@ -72,7 +72,7 @@ final class UndeleteCommand extends OperatorCommand {
             if (known == null) {
                 throw new IOException("no user " + address);
             }
-            return new Account(new DeletedMail(TransferService.of(control, known)), known.quotaBytes());
+            return new Account(new DeletedMail(TransferClient.of(control, known)), known.quotaBytes());
         }
     }
 

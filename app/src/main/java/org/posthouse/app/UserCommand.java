@@ -86,8 +86,8 @@ final class UserCommand extends OperatorCommand {
                             names = "--quota",
                             paramLabel = "SIZE",
                             defaultValue = "none",
-                            converter = ByteSize.Converter.class,
-                            parameterConsumer = ByteSize.Words.class,
+                            converter = Converters.Size.class,
+                            parameterConsumer = Converters.SizeWords.class,
                             description = "Quota, e.g. " + ByteSize.FORM + " (default).")
                     ByteSize quota,
             @Mixin Password password,
@@ -275,7 +275,7 @@ final class UserCommand extends OperatorCommand {
             throws IOException {
         List<SessionsService.Row> rows;
         try (ClusterControl control = ClusterControl.open(dir.open())) {
-            rows = SessionsService.gather(
+            rows = SessionsClient.gather(
                     control, address.isPresent() ? Accounts.address(control, address.get()) : "", this::tell);
         }
         TextTable table = new TextTable("USER", "CLIENT", "FRONT END", "NODE", "THERE SINCE", "PROTOCOL");
@@ -304,7 +304,7 @@ final class UserCommand extends OperatorCommand {
                 throw new IOException("no user " + canonical);
             }
             List<UidlImport.Old> old = maildrop.read(canonical);
-            UidlImport.Result result = UidlService.carry(control, user, old);
+            UidlImport.Result result = TransferClient.carryUidls(control, user, old);
             return say("Messages on the old server: " + old.size() + ". Here with their old UIDL: " + result.carried()
                     + ". Here and new to clients: " + result.others() + ".");
         }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.posthouse.directory.ScramCredential;
+import org.posthouse.directory.StoredPassword;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSettings;
@@ -52,7 +54,7 @@ final class WarmUp {
         CompletableFuture.delayedExecutor(after, TimeUnit.SECONDS, own).execute(() -> {
             long begun = System.nanoTime();
             // Checking a password takes a second in a process that has never done it.
-            Accounts.hash(NAME, "", "");
+            var _ = StoredPassword.of(NAME, new byte[16], ScramCredential.saltOf("", ""));
             try {
                 run(setup.folder().resolve(NAME));
                 LOG.info("{} is warmed up, after {} ms", setup.name(), (System.nanoTime() - begun) / 1_000_000);

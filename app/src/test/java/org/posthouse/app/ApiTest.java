@@ -60,7 +60,7 @@ class ApiTest {
                 List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
         cluster = ClusterFolder.create(
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 1, 1, 1, 1, List.of()));
-        node = NodeProcess.start(cluster.node("n1"));
+        node = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
         Typed.noteProcess(cluster);
         frontEnd = FrontEndProcess.start(cluster.frontEnd("f1"));
         tokens = Map.of(

@@ -75,9 +75,10 @@ class ConnectorCommandTest {
 
     @Test
     void soItIsWhereAClusterIsCreatedOrGivenARelay() {
-        assertThat(new HostNames.Domain().convert(" Bücher.Example.")).isEqualTo("bücher.example");
-        assertThat(new HostNames.Host().convert("smtp://Mail.Bücher.example.")).isEqualTo("mail.xn--bcher-kva.example");
-        assertThatThrownBy(() -> new HostNames.Domain().convert("ann@example.org"))
+        assertThat(new Converters.Domain().convert(" Bücher.Example.")).isEqualTo("bücher.example");
+        assertThat(new Converters.Host().convert("smtp://Mail.Bücher.example."))
+                .isEqualTo("mail.xn--bcher-kva.example");
+        assertThatThrownBy(() -> new Converters.Domain().convert("ann@example.org"))
                 .hasMessageContaining("is no domain");
         assertThat(Stream.of("SMTP://Bücher.example.:587/", "[::1]:25", "kept"))
                 .map(HostNames::relay)

@@ -54,7 +54,7 @@ class ImportFilesTest {
         base = FreePorts.base(List.of("127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
         cluster = ClusterFolder.create(
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 1, 1, 1, 1, List.of()));
-        node = NodeProcess.start(cluster.node("n1"));
+        node = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
         Typed.noteProcess(cluster);
         control = ClusterControl.open(cluster);
         control.awaitReport(Wait.PATIENCE);
@@ -105,7 +105,7 @@ class ImportFilesTest {
     }
 
     private UserMail mail(String name) throws IOException {
-        return TransferService.of(control, user(name));
+        return TransferClient.of(control, user(name));
     }
 
     private List<String> contents(String name, boolean uids) throws IOException {

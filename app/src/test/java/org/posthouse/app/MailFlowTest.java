@@ -41,7 +41,6 @@ import org.posthouse.testkit.ScriptedServer.Mail;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.transport.Inspection;
-import org.posthouse.wire.Join;
 import org.posthouse.wire.TlsIdentity;
 
 /// Connectors and keys on a cluster that runs, by an operator's commands, against servers of the test.
@@ -78,7 +77,7 @@ class MailFlowTest {
                 ScriptedServer old = new ScriptedServer(
                         "127.0.0.1", 0, null, (line, _) -> line.contains("<nobody@") ? "550 5.1.1 unknown" : null);
                 ScriptedNames names = new ScriptedNames();
-                NodeAgent _ = NodeProcess.start(cluster.node("n1"));
+                NodeAgent _ = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
                 FrontEnd _ = FrontEndProcess.start(cluster.frontEnd("f1"));
                 ClusterControl control = ClusterControl.open(cluster)) {
             control.awaitReport(PATIENCE);
@@ -104,9 +103,9 @@ class MailFlowTest {
 
     /// With a certificate that is at hand.
     private static SSLContext tls(Path folder) throws Exception {
-        Path key = folder.resolve(Join.SERVER_KEY_FILE);
-        List<X509Certificate> chain =
-                TlsIdentity.load(folder.resolve(Join.SERVER_CHAIN_FILE), key).chain();
+        Path key = folder.resolve(TlsIdentity.SERVER_KEY_FILE);
+        List<X509Certificate> chain = TlsIdentity.load(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), key)
+                .chain();
         byte[] encoded = Base64.getMimeDecoder().decode(Files.readString(key).replaceAll("-.*-", ""));
         KeyFactory factory =
                 KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm());

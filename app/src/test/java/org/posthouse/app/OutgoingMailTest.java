@@ -24,6 +24,7 @@ import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.LogText;
 import picocli.CommandLine;
 
 /// Mail for another domain on a cluster that runs, from a user's program to the queue and to a relay of the test.
@@ -61,7 +62,7 @@ class OutgoingMailTest {
         ClusterFolder cluster = ClusterFolder.create(
                 dir, new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
         try (ScriptedServer relay = new ScriptedServer("127.0.0.1", 0, null, (_, _) -> null);
-                NodeAgent _ = NodeProcess.start(cluster.node("n1"));
+                NodeAgent _ = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
                 FrontEnd _ = FrontEndProcess.start(cluster.frontEnd("f1"));
                 ClusterControl control = ClusterControl.open(cluster)) {
             control.awaitReport(Duration.ofSeconds(60));
@@ -112,7 +113,7 @@ class OutgoingMailTest {
 
     @Test
     void textOfStrangersStaysText() {
-        assertThat(QueueCommand.plain("a\u001b[31m\u202eb\u0007ü")).isEqualTo("a?[31m?b?ü");
+        assertThat(LogText.plain("a\u001b[31m\u202eb\u0007ü")).isEqualTo("a?[31m?b?ü");
     }
 
     private void listsAndForwards(String dir, int port, ScriptedServer relay) throws IOException {

@@ -68,7 +68,7 @@ class RecoverCommandTest {
     }
 
     private NodeAgent start() throws IOException {
-        NodeAgent agent = NodeProcess.start(machine.node());
+        NodeAgent agent = NodeProcess.start(machine.node(), RemoteCommands::new);
         Wait.until(
                 "vs1 to open",
                 () -> agent.image().created()

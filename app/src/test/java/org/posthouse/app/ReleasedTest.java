@@ -197,7 +197,7 @@ class ReleasedTest {
                     .filter(at -> at.getHostString().equals(setup.address()))
                     .allMatch(at ->
                             SetupNetwork.obstacle(setup.address(), at.getPort()).isEmpty()));
-            running.add(NodeProcess.start(setup));
+            running.add(NodeProcess.start(setup, RemoteCommands::new));
         }
         imap = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
         https = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());

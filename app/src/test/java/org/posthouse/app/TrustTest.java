@@ -85,7 +85,7 @@ class TrustTest {
                 "admin",
                 "cluster create acme --domain example.org --address " + HOST + " --replication-port " + (base + 800)
                         + " --link-port " + (base + 801));
-        node = NodeProcess.start(machine("admin").node());
+        node = NodeProcess.start(machine("admin").node(), RemoteCommands::new);
         control = ClusterControl.open(machine("admin"));
         control.awaitReport(Wait.PATIENCE);
         hash = Accounts.hash(PASSWORD, "", "");

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.wire.Authority;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Join;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
 import org.posthouse.wire.TlsIdentity;
@@ -31,8 +30,8 @@ class PortWatchTest {
     @Test
     void seesEachChangeOfTheFilesInAHandshake() throws IOException {
         Authority authority = Authority.create(tls.resolve("ca"), "test");
-        Path chain = tls.resolve(Join.SERVER_CHAIN_FILE);
-        Path key = tls.resolve(Join.SERVER_KEY_FILE);
+        Path chain = tls.resolve(TlsIdentity.SERVER_CHAIN_FILE);
+        Path key = tls.resolve(TlsIdentity.SERVER_KEY_FILE);
         Path acme = tls.resolve(TlsIdentity.ACME_FILE);
         authority.issueServer(List.of("acme.test"), key, chain);
         String both = Files.readString(key) + Files.readString(chain);

@@ -27,12 +27,6 @@ import javax.net.ssl.X509TrustManager;
 
 /// Joins a cluster with a token: the newcomer's end of an [Admission].
 public final class Join {
-    /// Key of the listeners that mail clients connect to.
-    public static final String SERVER_KEY_FILE = "server.key";
-
-    /// Certificate of those listeners, and the authority's.
-    public static final String SERVER_CHAIN_FILE = "server.pem";
-
     private static final int CONNECT_MILLIS = 5_000;
     private static final int ANSWER_MILLIS = 20_000;
 
@@ -43,7 +37,7 @@ public final class Join {
     }
 
     /// Makes keys, has the cluster certify them, and writes them into a folder: the three files of [PeerIdentity], and
-    /// [#SERVER_KEY_FILE] and [#SERVER_CHAIN_FILE].
+    /// [#TlsIdentity.SERVER_KEY_FILE] and [#TlsIdentity.SERVER_CHAIN_FILE].
     ///
     /// @param hosts under which this machine can be reached
     /// @param claims for the cluster, see [Admission.Decision]
@@ -90,8 +84,8 @@ public final class Join {
             X509Certificate peerCertificate = certificate(Admission.read(in));
             X509Certificate serverCertificate = certificate(Admission.read(in));
             byte[] answer = Admission.read(in);
-            Pem.write(folder.resolve(SERVER_KEY_FILE), Pem.text(server.getPrivate()));
-            Pem.write(folder.resolve(SERVER_CHAIN_FILE), Pem.text(List.of(serverCertificate, authority)));
+            Pem.write(folder.resolve(TlsIdentity.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
+            Pem.write(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), Pem.text(List.of(serverCertificate, authority)));
             Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(authority)));
             Pem.write(folder.resolve(PeerIdentity.KEY_FILE), Pem.text(peer.getPrivate()));
             Pem.write(folder.resolve(PeerIdentity.CHAIN_FILE), Pem.text(List.of(peerCertificate, authority)));

@@ -23,6 +23,23 @@ public final class LogText {
         return '"' + escaped(cut.replace("\\", "\\x{5c}").replace("\"", "\\x{22}")) + '"';
     }
 
+    /// For a person to read: nothing in it moves a cursor, colours a screen, or turns what follows around.
+    public static String plain(String text) {
+        return text.codePoints()
+                .map(c -> switch (Character.getType(c)) {
+                    case Character.CONTROL,
+                            Character.FORMAT,
+                            Character.LINE_SEPARATOR,
+                            Character.PARAGRAPH_SEPARATOR,
+                            Character.SURROGATE,
+                            Character.PRIVATE_USE,
+                            Character.UNASSIGNED -> '?';
+                    default -> c;
+                })
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+
     private static boolean unseen(int c) {
         int type = Character.getType(c);
         return type == Character.CONTROL

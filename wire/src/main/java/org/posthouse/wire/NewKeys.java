@@ -61,8 +61,8 @@ public final class NewKeys {
 
     /// Writes the same files as [Join#with].
     public void save(Issued issued, Path folder) throws IOException {
-        Pem.write(folder.resolve(Join.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
-        Pem.write(folder.resolve(Join.SERVER_CHAIN_FILE), issued.server());
+        Pem.write(folder.resolve(TlsIdentity.SERVER_KEY_FILE), Pem.text(server.getPrivate()));
+        Pem.write(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), issued.server());
         Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), issued.authority());
         Pem.write(folder.resolve(PeerIdentity.KEY_FILE), Pem.text(peer.getPrivate()));
         Pem.write(folder.resolve(PeerIdentity.CHAIN_FILE), issued.peer());

@@ -123,7 +123,7 @@ public final class Renewal implements AutoCloseable {
                     identity.name(),
                     identity.certificate().expires());
         }
-        Path server = identity.folder().resolve(Join.SERVER_CHAIN_FILE);
+        Path server = identity.folder().resolve(TlsIdentity.SERVER_CHAIN_FILE);
         if (Files.exists(server)) {
             X509Certificate shown = Pem.certificates(server).getFirst();
             if (due(shown) && identity.issued(shown)) {

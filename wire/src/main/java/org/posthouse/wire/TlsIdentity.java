@@ -28,6 +28,12 @@ import org.slf4j.LoggerFactory;
 /// What a server shows to mail clients in TLS: a certificate chain and its key. TLS 1.2 and 1.3 only (RFC 8996). From
 /// files it is read anew when they have changed, so that a renewed certificate needs no restart.
 public final class TlsIdentity {
+    /// Key of the listeners that mail clients connect to.
+    public static final String SERVER_KEY_FILE = "server.key";
+
+    /// Certificate of those listeners, and the authority's.
+    public static final String SERVER_CHAIN_FILE = "server.pem";
+
     /// Key and chain from ACME, in a folder of certificates.
     public static final String ACME_FILE = "acme.pem";
 
@@ -90,7 +96,7 @@ public final class TlsIdentity {
 
     /// That of a node's or front end's folder of certificates: [#ACME_FILE] whenever it is there, else its own.
     public static TlsIdentity in(Path folder) throws IOException {
-        Source own = new Source(folder.resolve(Join.SERVER_CHAIN_FILE), folder.resolve(Join.SERVER_KEY_FILE));
+        Source own = new Source(folder.resolve(SERVER_CHAIN_FILE), folder.resolve(SERVER_KEY_FILE));
         Path acme = folder.resolve(ACME_FILE);
         return load(own, () -> Files.exists(acme) ? new Source(acme, acme) : own);
     }

@@ -74,7 +74,9 @@ class AdmissionTest {
                         .getFirst()
                         .getSubjectAlternativeNames())
                 .contains(List.of(7, "10.0.0.2"), List.of(2, "n2.example.org"));
-        assertThat(TlsIdentity.load(files.resolve(Join.SERVER_CHAIN_FILE), files.resolve(Join.SERVER_KEY_FILE))
+        assertThat(TlsIdentity.load(
+                                files.resolve(TlsIdentity.SERVER_CHAIN_FILE),
+                                files.resolve(TlsIdentity.SERVER_KEY_FILE))
                         .chain())
                 .hasSize(2);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.resolve(PeerIdentity.KEY_FILE))))
@@ -183,7 +185,7 @@ class AdmissionTest {
     /// Asks, and goes away at the first byte of the answer.
     private static boolean answered(JoinToken token, PublicKey peer, PublicKey server) throws Exception {
         try (SSLSocket socket =
-                (SSLSocket) TestIdentity.trusting().createSocket(InetAddress.getLoopbackAddress(), token.port())) {
+                (SSLSocket) TrustingAnybody.sockets().createSocket(InetAddress.getLoopbackAddress(), token.port())) {
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
             out.writeUTF(Admission.HELLO);
             Admission.write(out, token.secret());
@@ -216,7 +218,7 @@ class AdmissionTest {
     @Test
     void nonsenseIsRefusedAndHarmsNobody() throws Exception {
         try (Admission admission = admit("node:n2")) {
-            try (SSLSocket socket = (SSLSocket) TestIdentity.trusting()
+            try (SSLSocket socket = (SSLSocket) TrustingAnybody.sockets()
                     .createSocket(
                             InetAddress.getLoopbackAddress(), admission.token().port())) {
                 DataOutputStream out = new DataOutputStream(socket.getOutputStream());

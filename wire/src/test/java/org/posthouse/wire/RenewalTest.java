@@ -132,8 +132,8 @@ class RenewalTest {
     @Test
     void mailClientsSeeTheNewestWithoutARestart() throws Exception {
         PeerIdentity node = pair.node;
-        Path key = node.folder().resolve(Join.SERVER_KEY_FILE);
-        Path chain = node.folder().resolve(Join.SERVER_CHAIN_FILE);
+        Path key = node.folder().resolve(TlsIdentity.SERVER_KEY_FILE);
+        Path chain = node.folder().resolve(TlsIdentity.SERVER_CHAIN_FILE);
         pair.authority.issuingFor(OVER).issueServer(List.of("mail.example.org"), key, chain);
         TlsIdentity shown = TlsIdentity.load(chain, key);
         X509Certificate before = shown.chain().getFirst();

@@ -1,14 +1,23 @@
 package org.posthouse.wire;
 
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// For clients in tests that want to see what a server does to strangers.
 final class TrustingAnybody extends X509ExtendedTrustManager {
     static final TrustManager[] MANAGERS = {new TrustingAnybody()};
+
+    static SSLSocketFactory sockets() throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, MANAGERS, null);
+        return context.getSocketFactory();
+    }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) {}
