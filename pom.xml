@@ -8,14 +8,16 @@
   <name>Posthouse</name>
   <description>A highly available mail cluster.</description>
 
-  <!-- In floor order; see ARCHITECTURE.md. Imports go downward only (app's FloorsTest holds that). -->
+  <!-- In floor order; see ARCHITECTURE.md. Imports go downward only (cli's FloorsTest holds that). -->
   <modules>
     <module>testkit</module>
     <module>cluster</module>
     <module>mail</module>
+    <module>wire</module>
     <module>support</module>
     <module>replication</module>
-    <module>wire</module>
+    <module>link</module>
+    <module>login</module>
     <module>dns</module>
     <module>sim</module>
     <module>mailstore</module>
@@ -26,6 +28,7 @@
     <module>scan</module>
     <module>session</module>
     <module>folders</module>
+    <module>resources</module>
     <module>quarantine</module>
     <module>monitoring</module>
     <module>backup</module>
@@ -42,6 +45,7 @@
     <module>agent</module>
     <module>webmail</module>
     <module>app</module>
+    <module>cli</module>
     <module>bench</module>
     <module>faults</module>
   </modules>
@@ -107,6 +111,9 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>login</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>dns</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>mailauth</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>certificates</artifactId><version>${project.version}</version></dependency>
@@ -133,6 +140,7 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>frontend</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>sim</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>faults</artifactId><version>${project.version}</version></dependency>

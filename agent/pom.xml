@@ -8,6 +8,9 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>login</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>imap</artifactId></dependency>

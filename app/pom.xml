@@ -3,8 +3,6 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>app</artifactId>
-  <!-- No other module is built beside this one. -->
-  <properties><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>certificates</artifactId></dependency>
@@ -28,69 +26,16 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>login</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <!-- What the launcher starts: the modules' jars and their libraries, as one line, relative to the checkout. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputFile>${project.build.directory}/libraries</outputFile>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <prefix>${project.artifactId}/target/lib</prefix>
-              <silent>true</silent>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <loadfile property="libraries" srcFile="${project.build.directory}/libraries"/>
-                <echo file="${project.build.directory}/classpath" message="${project.artifactId}/target/${project.build.finalName}.jar:${libraries}"/>
-              </target>
-            </configuration>
-          </execution>
-          <!-- The tests of bench and faults start some seventy processes: with the AOT cache, as users do. -->
-          <execution>
-            <id>rehearse</id>
-            <phase>verify</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <target>
-                <exec executable="${maven.multiModuleProjectDirectory}/posthouse" failonerror="true">
-                  <env key="POSTHOUSE_NO_BUILD" value="rehearse"/>
-                  <arg value="--version"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -4,7 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>bench</artifactId>
   <dependencies>
-    <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>scan</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -7,6 +7,7 @@
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>dns</artifactId></dependency>
     <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -4,7 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>faults</artifactId>
   <dependencies>
-    <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>bench</artifactId></dependency>
     <!-- Not used here: the launcher starts it from the class path that this module writes. -->
     <dependency><groupId>org.posthouse</groupId><artifactId>sim</artifactId><scope>runtime</scope></dependency>

@@ -8,6 +8,8 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>session</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>login</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>imap</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>pop3</artifactId></dependency>

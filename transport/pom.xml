@@ -9,6 +9,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>dns</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailauth</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>webmail</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -1,7 +1,7 @@
 @import java.util.List
 @import org.posthouse.admin.WebSession
 @import org.posthouse.directory.AppPassword
-@param Frame frame
+@param PageFrame frame
 @param boolean ldap
 @param boolean factor
 @param int recoveryCodes

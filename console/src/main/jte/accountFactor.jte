@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param String key
 @param QrPicture qr
 @template.layout(frame = frame, title = "Set up a second factor", body = @`

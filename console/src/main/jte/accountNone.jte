@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @template.layout(frame = frame, title = "Your account", body = @`
   <div class="card">
     <p>You came by a link from the command line, so you have no mailbox here. To sign in with a password, give your user a role.</p>

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.cluster.DirectoryImage
-@param Frame frame
+@param PageFrame frame
 @param Paged<DirectoryImage.Alias> page
 @template.addressLayout(frame = frame, page = page, columns = "Alias|Goes to|Actions", operation = "alias add", adding = "Add an alias", fields = @`
   @template.part.field(label = "Alias", name = "alias", hint = "An address, or @domain for all that nobody has.")

@@ -1,6 +1,6 @@
 @import java.time.Instant
 @import org.posthouse.admin.*
-@param Frame frame
+@param PageFrame frame
 @param AuditQuery.Found found
 @param String who
 @param String text

@@ -1,5 +1,5 @@
 @import java.util.List
-@param Frame frame
+@param PageFrame frame
 @param List<Chart> charts
 @template.layout(frame = frame, title = "Charts", lead = "The whole cluster. Lines grow as history is recorded.", live = true, body = @`
   @template.part.tabs(frame.path(), List.of("/charts", "Day", "/charts/week", "Week", "/charts/month", "Month"))

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.cluster.DirectoryImage
-@param Frame frame
+@param PageFrame frame
 @param Paged<DirectoryImage.Domain> page
 @template.addressLayout(frame = frame, page = page, columns = "Domain|Postmaster|Actions", operation = "domain add", adding = "Add a domain", fields = @`
   @template.part.field(label = "Domain", name = "domain")

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.cluster.Forward
-@param Frame frame
+@param PageFrame frame
 @param Paged<Forward> page
 @template.addressLayout(frame = frame, page = page, columns = "User|Goes to|Keeps a copy|Actions", operation = "forward set", adding = "Set a forward", fields = @`
   @template.part.field(label = "User", name = "user")

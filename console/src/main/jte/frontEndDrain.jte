@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.FrontEndStatus
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param FrontEndStatus it
 !{var others = cluster.openFrontEnds().stream().filter(name -> !name.equals(it.name())).toList();}

@@ -1,5 +1,5 @@
 @import java.util.Map
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @template.layout(frame = frame, title = "Front ends", lead = "They hold the clients’ connections, also through a failover.", live = true, body = @`
   @if(!cluster.missingFrontEnds().isEmpty())

@@ -1,7 +1,7 @@
 @import java.util.Locale
 @import java.util.Map
 @import org.posthouse.cluster.MailingList
-@param Frame frame
+@param PageFrame frame
 @param MailingList list
 @param Paged<String> page
 @template.layout(frame = frame, title = Text.address(list.address()),

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.cluster.MailingList
-@param Frame frame
+@param PageFrame frame
 @param Paged<MailingList> page
 @template.addressLayout(frame = frame, page = page, columns = "List|Owner|Members|Actions", operation = "list add", adding = "Add a list", fields = @`
   @template.part.field(label = "List address", name = "list")

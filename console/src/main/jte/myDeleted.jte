@@ -1,5 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@param Frame frame
+@param PageFrame frame
 @param JsonNode deleted
 @param String words
 @param String folder

@@ -1,5 +1,5 @@
 @import org.posthouse.cluster.Forward
-@param Frame frame
+@param PageFrame frame
 @param java.util.Optional<Forward> forward
 @template.layout(frame = frame, title = "Forwarding", lead = "Send your new mail on to other addresses.", actions = @`
   @if(forward.isPresent())@template.part.form(action = "/my/forward/remove", submit = "Stop forwarding", look = "danger")@endif

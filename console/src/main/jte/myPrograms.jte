@@ -1,5 +1,5 @@
 @import org.posthouse.admin.*
-@param Frame frame
+@param PageFrame frame
 @param String address
 @param boolean factor
 @param ClientSettings settings

@@ -2,7 +2,7 @@
 @import org.posthouse.agent.StatusReport.NodeStatus
 @import org.posthouse.cluster.NodeDuty
 @import org.posthouse.cluster.NodeState
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param NodeStatus it
 !{var owned = cluster.ownedBy(it.name());}

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.NodeStatus
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param NodeStatus it
 @template.layout(frame = frame, title = "Drain " + it.name(), lead = "Before maintenance, move away what the node owns.", live = true, actions = @`

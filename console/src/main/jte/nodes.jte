@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 !{var quorum = cluster.status().cluster().quorum();}
 @template.layout(frame = frame, title = "Nodes", lead = "The machines that keep the mail.", live = true, body = @`

@@ -1,6 +1,6 @@
 @import java.util.List
 @import org.posthouse.monitoring.Trouble
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param List<Trouble> troubles
 @param List<Chart> tiles

@@ -1,6 +1,6 @@
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.DirectoryImage.User
-@param Frame frame
+@param PageFrame frame
 @param ClusterImage image
 @param Paged<User> page
 @template.peopleLayout(frame = frame, page = page, columns = "Address|Virtual server|Quota", rows = @`

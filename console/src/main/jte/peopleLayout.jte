@@ -1,5 +1,5 @@
 @import java.util.List
-@param Frame frame
+@param PageFrame frame
 @param Paged<?> page
 @param String columns
 @param gg.jte.Content rows

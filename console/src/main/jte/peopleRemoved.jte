@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.cluster.DirectoryImage
-@param Frame frame
+@param PageFrame frame
 @param Paged<DirectoryImage.Removed> page
 @template.peopleLayout(frame = frame, page = page, columns = "Address|Removed|Mail is kept|Actions", rows = @`
   @for(var removed : page.rows())

@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param int status
 @param String reason
 !{String title = status == 403 ? "Not allowed" : status == 404 ? "Not found" : "That did not work";}

@@ -4,7 +4,7 @@
 @import org.posthouse.admin.Permission
 @import org.posthouse.quarantine.Listed
 @import org.posthouse.cluster.ClusterImage
-@param Frame frame
+@param PageFrame frame
 @param ClusterImage image
 @param JsonNode filter
 @param List<Listed> messages

@@ -3,7 +3,7 @@
 @import java.util.Map
 @import org.posthouse.transport.QueueView
 @import org.posthouse.cluster.ClusterImage
-@param Frame frame
+@param PageFrame frame
 @param ClusterImage image
 @param JsonNode filter
 @param List<QueueView.Message> messages

@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param String about = ""
 @template.part.card(title = "Recent events", body = @`

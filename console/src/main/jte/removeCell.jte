@@ -1,5 +1,5 @@
 @import java.util.Map
-@param Frame frame
+@param PageFrame frame
 @param String operation
 @param Map<String, String> with
 @param String what

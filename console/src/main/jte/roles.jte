@@ -1,6 +1,6 @@
 @import java.util.List
 @import org.posthouse.admin.*
-@param Frame frame
+@param PageFrame frame
 @param List<Roles.Holder> holders
 @param AccessRules rules
 @param List<Unconfirmed> unconfirmed

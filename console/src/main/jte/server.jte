@@ -3,7 +3,7 @@
 @import org.posthouse.agent.StatusReport.ServerStatus
 @import org.posthouse.cluster.GroupState
 @import org.posthouse.cluster.ResourceState
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param ServerStatus it
 !{String users = Text.count(cluster.users(it), "user");}

@@ -1,6 +1,6 @@
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.ServerStatus
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @param ServerStatus it
 @template.layout(frame = frame, title = "Move " + it.name(), actions = @`

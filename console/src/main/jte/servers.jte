@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param Snapshot cluster
 @template.layout(frame = frame, title = "Virtual servers", live = true, lead = "Each runs on its owner. If that node dies, the heir takes over.", body = @`
   <div class="card">

@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param String title
 @param String lead
 @param java.util.List<String> secrets

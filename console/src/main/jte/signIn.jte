@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @template.layout(frame = frame, title = "Sign in", body = @`
   <div class="card">
     @template.part.form(action = "/sign-in", submit = "Sign in", body = @`

@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param String key
 @template.layout(frame = frame, title = "Sign in", body = @`
   <div class="card">

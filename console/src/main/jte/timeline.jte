@@ -1,5 +1,5 @@
 @import java.util.List
-@param Frame frame
+@param PageFrame frame
 @param List<Episode> episodes
 <ol class="timeline">
   @for(Episode episode : episodes)

@@ -1,12 +1,12 @@
 @import java.util.List
 @import org.posthouse.admin.*
-@param Frame frame
-@param List<Tokens.Summary> tokens
+@param PageFrame frame
+@param List<BearerTokens.Summary> tokens
 !{boolean manages = frame.may(Permission.MANAGE_ACCESS);}
 @template.layout(frame = frame, title = "Tokens", lead = "For scripts that use the API, and for Prometheus.", body = @`
   <div class="card">
     @template.part.table(columns = "Name|Scope|State|Expires|Created by|Actions", empty = tokens.isEmpty(), otherwise = "There are no tokens.", rows = @`
-      @for(Tokens.Summary each : tokens)
+      @for(BearerTokens.Summary each : tokens)
         <tr>
           <td>${each.name()}</td>
           <td>${new Grant(each.scope(), each.domains()).text()}</td>

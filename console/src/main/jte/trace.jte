@@ -1,5 +1,5 @@
 @import java.util.List
-@param Frame frame
+@param PageFrame frame
 @param String query
 @param List<MailPages.Traced> messages
 @template.layout(frame = frame, title = "Trace", lead = "What became of a message, from receipt to delivery.", body = @`

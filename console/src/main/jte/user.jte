@@ -4,7 +4,7 @@
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.DirectoryImage.User
 @import static org.posthouse.admin.Permission.TRACE
-@param Frame frame
+@param PageFrame frame
 @param ClusterImage image
 @param User user
 @param List<String> aliases

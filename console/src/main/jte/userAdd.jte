@@ -1,6 +1,6 @@
 @import org.posthouse.cluster.ClusterImage
 @import static org.posthouse.admin.Permission.VIEW_CLUSTER
-@param Frame frame
+@param PageFrame frame
 @param ClusterImage image
 @template.layout(frame = frame, title = "Add a user", actions = @`<a class="button quiet" href="/people">Cancel</a>`, body = @`
   <div class="card">

@@ -1,4 +1,4 @@
-@param Frame frame
+@param PageFrame frame
 @param ImportPages.Plan preview = null
 @template.layout(frame = frame, title = "Import users", lead = "Add and change many at once. You see a preview first.", actions = @`
   <a class="button quiet" href="/people">Cancel</a>

@@ -1,5 +1,5 @@
 @import org.posthouse.admin.Task
-@param Frame frame
+@param PageFrame frame
 @param Task task
 !{var result = task.result();}
 @template.layout(frame = frame, title = "Import users", live = true, body = @`

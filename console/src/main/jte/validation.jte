@@ -2,7 +2,7 @@
 @import java.util.Optional
 @import org.posthouse.admin.Task
 @import org.posthouse.support.Rule
-@param Frame frame
+@param PageFrame frame
 @param Optional<ValidationPage.Report> newest
 @param Optional<Task> unfinished
 !{boolean running = unfinished.filter(task -> task.state() == Task.State.RUNNING).isPresent();}

@@ -16,9 +16,9 @@ import org.posthouse.cluster.UpdateRegistry.Write;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.wire.AccessLog;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LoginThrottle;
+import org.posthouse.link.LinkServices;
+import org.posthouse.login.AccessLog;
+import org.posthouse.login.LoginThrottle;
 
 /// Who may do what, as one node sees it: turns cookies and tokens into [Caller]s. Each request is judged by the
 /// newest image, so a revocation counts at once on every node.
@@ -144,14 +144,14 @@ public final class Access {
     /// @throws Problem if it may not be used from there, or now
     public Optional<Caller> bearer(String secret, InetAddress client) {
         Read read = reader.read();
-        Optional<Tokens.Token> token = Tokens.valid(read.image(), secret, now());
+        Optional<BearerTokens.Token> token = BearerTokens.valid(read.image(), secret, now());
         if (token.isEmpty()) {
             AccessLog.webLogin(AccessLog.Result.FAILED, client, "bearer", "");
         } else if (!AccessRules.of(read.image(), now()).allow(client)) {
             throw new Problem(403, client.getHostAddress() + " is outside the allowed networks");
         }
-        return token.map(valid ->
-                caller(Tokens.CALLER + valid.name(), read.quorum() ? valid.scope() : lookOnly(valid.scope()), client));
+        return token.map(valid -> caller(
+                BearerTokens.CALLER + valid.name(), read.quorum() ? valid.scope() : lookOnly(valid.scope()), client));
     }
 
     private static Grant lookOnly(Grant grant) {

@@ -19,7 +19,7 @@ public record AccessGuard(Access access) implements Guard {
     public JsonNode run(Caller caller, Operation operation, ObjectNode arguments, Supplier<JsonNode> action) {
         String via = caller.role() == Role.SELF
                 ? AuditEntry.OWN_PAGE
-                : caller.name().startsWith(Tokens.CALLER) ? "api" : "console";
+                : caller.name().startsWith(BearerTokens.CALLER) ? "api" : "console";
         var entry = AuditEntry.begin(caller.name(), caller.client(), via, describe(caller, operation, arguments));
         var call = ScopedValue.where(GuardedCall.CURRENT, new GuardedCall(caller, entry, access.audit()));
         if (!operation.permission().audited() || (caller.role() == Role.SELF && !operation.changes())) {

@@ -11,12 +11,12 @@ import org.posthouse.wire.Balancers;
 ///
 /// @param networks from which roles and tokens count; empty for anywhere
 public record AccessRules(List<String> networks, boolean secondFactorRequired) {
-    private static final Table<AccessRules> TABLE = new Table<>("access-rules", AccessRules.class);
+    private static final RegistryTable<AccessRules> TABLE = new RegistryTable<>("access-rules", AccessRules.class);
     private static final int NETWORKS_MAX = 100;
 
     /// Those in force.
     public static AccessRules of(ClusterImage image, long now) {
-        return Unconfirmed.inForce(image, TABLE, Table.NOBODY, now).orElse(new AccessRules(List.of(), false));
+        return Unconfirmed.inForce(image, TABLE, RegistryTable.NOBODY, now).orElse(new AccessRules(List.of(), false));
     }
 
     /// With other networks: a list, or `any`.
@@ -46,7 +46,7 @@ public record AccessRules(List<String> networks, boolean secondFactorRequired) {
 
     /// Puts them in force.
     public Write write() {
-        return TABLE.put(Table.NOBODY, this);
+        return TABLE.put(RegistryTable.NOBODY, this);
     }
 
     boolean allow(InetAddress client) {

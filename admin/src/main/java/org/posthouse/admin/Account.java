@@ -157,7 +157,7 @@ public final class Account {
     }
 
     private ObjectNode own(String parameter) {
-        return Table.JSON.createObjectNode().put(parameter, user.address());
+        return RegistryTable.JSON.createObjectNode().put(parameter, user.address());
     }
 
     private JsonNode run(String operation, ObjectNode arguments) {
@@ -183,7 +183,7 @@ public final class Account {
     /// Unless an administrator has set another password meanwhile.
     private String newSession(User checked) throws IOException {
         ClusterImage image = image();
-        User now = Table.owner(image, user.storedAs())
+        User now = RegistryTable.owner(image, user.storedAs())
                 .filter(known -> known.ldap().isPresent()
                         || checked.hasImportedHash()
                         || known.passwordHash().equals(checked.passwordHash()))

@@ -20,8 +20,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Coordinator;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,7 +113,7 @@ public final class Audit {
         long wall = clock.millis();
         // Parts within one millisecond keep their order.
         long now = lastMillis.updateAndGet(last -> last >= wall && last < wall + 1000 ? last + 1 : wall);
-        String json = Table.JSON
+        String json = RegistryTable.JSON
                 .valueToTree(part.with(AuditEntry.time(now), part.changes()))
                 .toString();
         byte[] line = (json + "\n").getBytes(StandardCharsets.UTF_8);

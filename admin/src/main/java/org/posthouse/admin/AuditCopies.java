@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 
 /// Keeps the whole audit log on every node: a writer pushes each entry, and a node that was away fetches what it lacks.
 record AuditCopies(AuditFiles files) implements LinkService {
@@ -33,7 +33,7 @@ record AuditCopies(AuditFiles files) implements LinkService {
     }
 
     void fetch(Link node, long now) throws IOException {
-        Map<String, Long> theirs = Table.JSON.readValue(
+        Map<String, Long> theirs = RegistryTable.JSON.readValue(
                 ask(node, "list", digest(), 0, NOTHING), new TypeReference<Map<String, Long>>() {});
         for (String name : theirs.isEmpty() ? Set.<String>of() : files.worthKeeping(theirs, now)) {
             long ours = files.length(name);
@@ -58,7 +58,7 @@ record AuditCopies(AuditFiles files) implements LinkService {
         String name = head.field("name");
         long offset = Long.parseLong(head.field("offset"));
         return switch (head.field("do")) {
-            case "list" -> Table.JSON.writeValueAsBytes(name.equals(digest()) ? Map.of() : files.lengths());
+            case "list" -> RegistryTable.JSON.writeValueAsBytes(name.equals(digest()) ? Map.of() : files.lengths());
             case "read" -> files.read(name, offset);
             case "write" -> {
                 files.write(name, offset, request);

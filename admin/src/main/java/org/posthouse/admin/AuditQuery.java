@@ -143,7 +143,7 @@ public record AuditQuery(String who, String text, long since, long until, int ma
     /// Empty if it is damaged.
     private static Optional<AuditEntry> parse(String line) {
         try {
-            return Optional.of(Table.JSON.readValue(line, AuditEntry.class));
+            return Optional.of(RegistryTable.JSON.readValue(line, AuditEntry.class));
         } catch (IOException _) {
             return Optional.empty();
         }

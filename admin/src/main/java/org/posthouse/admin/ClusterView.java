@@ -6,7 +6,7 @@ import java.util.List;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 
 /// The cluster as seen from the node that serves a request. Nothing here checks permissions or is audited.
 public interface ClusterView {

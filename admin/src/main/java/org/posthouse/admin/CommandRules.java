@@ -86,7 +86,7 @@ public final class CommandRules {
         boolean credential =
                 List.of(UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS).contains(write.table());
         return credential
-                ? Table.owner(image, write.key())
+                ? RegistryTable.owner(image, write.key())
                         .map(user -> Needs.people(user.address()))
                         .orElse(Needs.CLUSTER)
                 : Needs.CLUSTER;
@@ -96,7 +96,7 @@ public final class CommandRules {
     public void require(Command command) throws DeniedException {
         if (shutOut(command)
                 .map(address -> image.directory().users().get(address))
-                .anyMatch(user -> user != null && Tokens.actsFor(image, caller, user))) {
+                .anyMatch(user -> user != null && BearerTokens.actsFor(image, caller, user))) {
             throw new DeniedException("that would lock you out; ask another administrator, or use the command line");
         }
         for (Needs needs : needs(image, command).toList()) {

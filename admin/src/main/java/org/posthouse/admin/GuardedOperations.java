@@ -21,7 +21,7 @@ public final class GuardedOperations implements Operations {
     private static final Duration TURN_WITHIN = Duration.ofSeconds(10);
     private static final Duration RESULT_WITHIN = Duration.ofSeconds(90);
 
-    private final Commands commands;
+    private final UncheckedCommands commands;
     private final Guard guard;
     private final Tasks tasks;
     private final Semaphore turns = new Semaphore(RUNNING_MAX, true);
@@ -29,7 +29,7 @@ public final class GuardedOperations implements Operations {
     /// People's own pages wait for a virtual server that is down, just when an administrator has to act.
     private final Semaphore ownPageTurns = new Semaphore(OWN_PAGES_RUNNING_MAX, true);
 
-    public GuardedOperations(Commands commands, Guard guard, Tasks tasks) {
+    public GuardedOperations(UncheckedCommands commands, Guard guard, Tasks tasks) {
         this.commands = commands;
         this.guard = guard;
         this.tasks = tasks;
@@ -106,7 +106,7 @@ public final class GuardedOperations implements Operations {
 
     private Call call(Caller caller, String name, ObjectNode given) {
         Operation operation = named(name);
-        ObjectNode arguments = Arguments.checked(operation, given);
+        ObjectNode arguments = ArgumentCheck.checked(operation, given);
         return new Call(caller, operation.needing(commands.permission(operation, arguments)), arguments);
     }
 

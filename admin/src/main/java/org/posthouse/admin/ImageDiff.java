@@ -117,7 +117,7 @@ final class ImageDiff {
     private static Map<Object, Object> fields(Registry.Entry entry) {
         Map<Object, Object> fields = new LinkedHashMap<>();
         try {
-            Map<?, ?> parsed = Table.JSON.readValue(entry.value(), Map.class);
+            Map<?, ?> parsed = RegistryTable.JSON.readValue(entry.value(), Map.class);
             fields.putAll(parsed);
         } catch (IOException _) {
             fields.put("value", entry.value()); // not every table holds JSON objects

@@ -11,14 +11,14 @@ import org.posthouse.cluster.UpdateRegistry.Write;
 ///
 /// @param sealedSecret as [Sealing.Kind#OIDC]; `""` for a public client
 public record OpenIdClient(OidcProvider provider, String id, String sealedSecret) {
-    private static final Table<Stored> TABLE = new Table<>("openid-client", Stored.class);
+    private static final RegistryTable<Stored> TABLE = new RegistryTable<>("openid-client", Stored.class);
 
     record Stored(String issuer, String id) {}
 
     /// Empty while webmail offers no single sign-on.
     public static Optional<OpenIdClient> of(ClusterImage image) {
         return image.directory().providers().oidc().flatMap(provider -> image.registry()
-                .get(TABLE.name(), Table.NOBODY)
+                .get(TABLE.name(), RegistryTable.NOBODY)
                 .filter(entry -> TABLE.read(entry.value()).issuer().equals(provider.issuer()))
                 .map(entry ->
                         new OpenIdClient(provider, TABLE.read(entry.value()).id(), entry.secret())));
@@ -26,13 +26,14 @@ public record OpenIdClient(OidcProvider provider, String id, String sealedSecret
 
     /// The command that stores it.
     public UpdateRegistry set() {
-        Write write = TABLE.put(Table.NOBODY, new Stored(provider.issuer(), id));
+        Write write = TABLE.put(RegistryTable.NOBODY, new Stored(provider.issuer(), id));
         return UpdateRegistry.of("webmail signs in at the OpenID provider as " + id, write.withSecret(sealedSecret));
     }
 
     /// The command that removes it, if there is one for any issuer.
     public static Optional<UpdateRegistry> remove(ClusterImage image) {
-        return TABLE.get(image, Table.NOBODY)
-                .map(_ -> UpdateRegistry.of("webmail no longer offers single sign-on", TABLE.remove(Table.NOBODY)));
+        return TABLE.get(image, RegistryTable.NOBODY)
+                .map(_ -> UpdateRegistry.of(
+                        "webmail no longer offers single sign-on", TABLE.remove(RegistryTable.NOBODY)));
     }
 }

@@ -161,7 +161,7 @@ public final class OpenIdFlow {
         if (verifier.user(token).isEmpty()) {
             throw new DeniedException("the ID token is not valid");
         }
-        JsonNode claims = Table.JSON.readTree(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]));
+        JsonNode claims = RegistryTable.JSON.readTree(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]));
         if (!claims.path("azp").asText(client.id()).equals(client.id())) {
             throw new DeniedException("the ID token was issued to another client");
         }
@@ -213,7 +213,7 @@ public final class OpenIdFlow {
             if (response.statusCode() != 200) {
                 throw new IOException(request.uri() + ": HTTP status " + response.statusCode());
             }
-            return Table.JSON.readTree(response.body());
+            return RegistryTable.JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
             throw new IOException(request.uri() + " answers no JSON", e);
         } catch (ExecutionException | TimeoutException e) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

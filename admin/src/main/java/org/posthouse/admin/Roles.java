@@ -9,7 +9,7 @@ import org.posthouse.cluster.UserRecords;
 
 /// Who has which role. A user has one at most.
 public final class Roles {
-    private static final Table<Grant> TABLE = new Table<>(UserRecords.PREFIX + "roles", Grant.class);
+    private static final RegistryTable<Grant> TABLE = new RegistryTable<>(UserRecords.PREFIX + "roles", Grant.class);
 
     private Roles() {}
 
@@ -19,7 +19,7 @@ public final class Roles {
     /// By address.
     public static List<Holder> list(ClusterImage image, long now) {
         return image.registry().table(TABLE.name()).keySet().stream()
-                .flatMap(key -> Table.owner(image, key).stream())
+                .flatMap(key -> RegistryTable.owner(image, key).stream())
                 .map(user -> {
                     Grant grant = of(image, user, now);
                     return new Holder(user.address(), grant.role(), grant.domains(), SecondFactors.has(image, user));

@@ -15,7 +15,7 @@ import org.posthouse.directory.RandomSecrets;
 
 /// Users' [Totp] keys and recovery codes. Using a code is a compare-and-set, so it works once in the whole cluster.
 public final class SecondFactors {
-    private static final Table<Factor> TABLE = new Table<>(UserRecords.SECOND_FACTORS, Factor.class);
+    private static final RegistryTable<Factor> TABLE = new RegistryTable<>(UserRecords.SECOND_FACTORS, Factor.class);
 
     private final Sealing sealing;
 

@@ -17,11 +17,11 @@ import org.posthouse.cluster.UserRecords;
 import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
-import org.posthouse.wire.AccessLog;
-import org.posthouse.wire.AccessLog.Result;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
+import org.posthouse.login.AccessLog;
+import org.posthouse.login.AccessLog.Result;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 
 /// The ways to a session: a password, then perhaps a code; or an operator's link. A refusal is a [Problem].
 public final class SignIn {

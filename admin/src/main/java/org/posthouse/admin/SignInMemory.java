@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
+import org.posthouse.login.LoginThrottle;
 
 /// What nodes tell each other of sign-ins and keep only in memory: failures, so that a guesser gains nothing by
 /// reaching another node, and the sessions and used codes of a time without quorum.
@@ -59,7 +59,10 @@ final class SignInMemory implements LinkService {
     }
 
     void open(WebSession session) {
-        share(head(News.OPENED, session.key(), Table.JSON.valueToTree(session).toString()));
+        share(head(
+                News.OPENED,
+                session.key(),
+                RegistryTable.JSON.valueToTree(session).toString()));
     }
 
     /// Whether a session was ended, or a code used, without a quorum.

@@ -18,7 +18,8 @@ import org.posthouse.cluster.UserRecords;
 /// @param until in milliseconds since 1970
 public record Unconfirmed(String table, String key, String value, String text, long until) {
     private static final Duration LASTS = Duration.ofMinutes(10);
-    static final Table<Unconfirmed> TABLE = new Table<>(UserRecords.PREFIX + "unconfirmed", Unconfirmed.class);
+    static final RegistryTable<Unconfirmed> TABLE =
+            new RegistryTable<>(UserRecords.PREFIX + "unconfirmed", Unconfirmed.class);
 
     /// The command for a change of a role or of the rules.
     ///
@@ -56,7 +57,7 @@ public record Unconfirmed(String table, String key, String value, String text, l
                 all.stream().map(Unconfirmed::text).collect(Collectors.joining("; ", "confirmed: ", "")));
     }
 
-    static <T> Optional<T> inForce(ClusterImage image, Table<T> table, String key, long now) {
+    static <T> Optional<T> inForce(ClusterImage image, RegistryTable<T> table, String key, long now) {
         Optional<Unconfirmed> change =
                 TABLE.get(image, key).filter(one -> now < one.until && one.table.equals(table.name()));
         return change.isEmpty()

@@ -31,11 +31,13 @@ public record WebSession(
         long expires,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String browser,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byOpenId) {
-    static final Table<WebSession> TABLE = new Table<>(UserRecords.PREFIX + "sessions", WebSession.class);
+    static final RegistryTable<WebSession> TABLE =
+            new RegistryTable<>(UserRecords.PREFIX + "sessions", WebSession.class);
 
     /// Apart, since older nodes cannot read their stage, and so that they never take the room of an
     /// administrator's.
-    static final Table<WebSession> WEBMAIL = new Table<>(UserRecords.PREFIX + "webmail-sessions", WebSession.class);
+    static final RegistryTable<WebSession> WEBMAIL =
+            new RegistryTable<>(UserRecords.PREFIX + "webmail-sessions", WebSession.class);
 
     private static final int HASH_CHARS = 32;
     private static final int ID_CHARS = 12;
@@ -51,7 +53,7 @@ public record WebSession(
         /// The user's mail. It carries no role.
         WEBMAIL;
 
-        Table<WebSession> table() {
+        RegistryTable<WebSession> table() {
             return this == WEBMAIL ? WebSession.WEBMAIL : TABLE;
         }
     }
@@ -134,8 +136,8 @@ public record WebSession(
 
     boolean valid(ClusterImage image, long now) {
         return now < expires
-                && (owner().equals(Table.NOBODY)
-                        ? Tokens.stillOperator(image, name)
+                && (owner().equals(RegistryTable.NOBODY)
+                        ? BearerTokens.stillOperator(image, name)
                         : user(image).isPresent());
     }
 }

@@ -30,7 +30,7 @@ final class WebSessions {
     /// Whose session it is to be; see [WebSession].
     record Person(String owner, String name, long generation, Role role) {
         static Person operator(String peer) {
-            return new Person(Table.NOBODY, peer, 0, Role.CLUSTER);
+            return new Person(RegistryTable.NOBODY, peer, 0, Role.CLUSTER);
         }
 
         static Person of(ClusterImage image, User user) {
@@ -93,7 +93,7 @@ final class WebSessions {
     /// Writes a new session, and removes the owner's oldest if there are too many.
     void store(ClusterImage image, WebSession session, List<Write> along) throws IOException {
         List<Write> writes = new ArrayList<>(along);
-        Table<WebSession> table = session.stage().table();
+        RegistryTable<WebSession> table = session.stage().table();
         table.ownedBy(image, session.owner())
                 .filter(other -> other.stage() == session.stage())
                 .sorted(Comparator.comparingLong(WebSession::started).reversed())

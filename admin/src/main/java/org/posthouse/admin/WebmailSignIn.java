@@ -12,7 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.UpdateRegistry.Write;
 import org.posthouse.directory.Directory;
-import org.posthouse.wire.AccessLog;
+import org.posthouse.login.AccessLog;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -27,9 +27,9 @@ import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.StoredPassword;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.link.Link;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.ScramSalt;
 
 /// Two nodes that share an image with the real decisions, and a clock. They tell each other what links would carry.
 final class AccessCluster implements InstantSource, Sealing {

@@ -25,8 +25,8 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.UpdateRegistry.Write;
 import org.posthouse.directory.Directory;
+import org.posthouse.login.Secret;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Secret;
 
 class AccessTest {
     private static final Totp KEY = new Totp("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");
@@ -67,8 +67,8 @@ class AccessTest {
     }
 
     private String token(String by) {
-        String secret = Tokens.draw();
-        cluster.run(Tokens.create(
+        String secret = BearerTokens.draw();
+        cluster.run(BearerTokens.create(
                 cluster.image, "t" + cluster.image.version(), Grant.ALL, 1, secret, by, cluster.millis()));
         return secret;
     }

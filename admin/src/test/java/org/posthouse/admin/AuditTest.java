@@ -20,8 +20,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.link.Link;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Link;
 
 class AuditTest {
     private static final long SHELF_BYTES = 4000;
@@ -155,8 +155,8 @@ class AuditTest {
                 .run(
                         new Caller(ANN, role, List.of("example.org"), ""),
                         new Operation("undelete", "", Permission.MANAGE_PEOPLE, true, false, List.of(parameter)),
-                        Table.JSON.createObjectNode().put("words", words),
-                        Table.JSON::nullNode);
+                        RegistryTable.JSON.createObjectNode().put("words", words),
+                        RegistryTable.JSON::nullNode);
     }
 
     @Test
@@ -168,8 +168,8 @@ class AuditTest {
         long now = cluster.millis();
         AuditEntry many = action("api", likeJson).with(AuditEntry.time(now + 1), changes);
         AuditEntry older = action("api", "older").with(AuditEntry.time(now), List.of());
-        String lines = Table.JSON.writeValueAsString(older) + "\n"
-                + (Table.JSON.writeValueAsString(many) + "\n").repeat(45); // more than one answer may hold
+        String lines = RegistryTable.JSON.writeValueAsString(older) + "\n"
+                + (RegistryTable.JSON.writeValueAsString(many) + "\n").repeat(45); // more than one answer may hold
         AuditFiles files = new AuditFiles(folder.resolve("import"), Audit.SHELF_BYTES_MAX);
         files.write(AuditFiles.newName("changes", now), 0, lines.getBytes(StandardCharsets.UTF_8));
         AuditEntry shown = many.with(many.time(), changes.subList(0, 2));

@@ -3,11 +3,11 @@ package org.posthouse.admin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 
 /// Hands calls and notices straight to one service.
 record DirectLink(LinkService service) implements Link {

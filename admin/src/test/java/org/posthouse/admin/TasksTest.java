@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.posthouse.admin.Operation.Kind;
 import org.posthouse.admin.Operation.Parameter;
 import org.posthouse.admin.Task.State;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
 
 class TasksTest {
     private static final String QUICK = "quick";
@@ -43,7 +43,7 @@ class TasksTest {
     private volatile boolean slow;
 
     /// Offers any operation. All but [#QUICK] wait for the result.
-    private final class Unguarded implements Commands, Guard {
+    private final class Unguarded implements UncheckedCommands, Guard {
         @Override
         public List<Operation> operations() {
             return List.of();

@@ -9,13 +9,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.Opening;
 
 /// Bodies of messages between replicas, for the repair of damaged ones: streams of kind `body` ([PeerFiles]), with the
 /// fields `group` and `body`.

@@ -7,8 +7,8 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.link.Link;
 import org.posthouse.support.Replay;
-import org.posthouse.wire.Link;
 
 /// Evidence as the command line collects and uses it.
 public final class CaseEvidence {

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 
 /// The cluster service as the command line uses it: over a link to any node.
 public final class ClusterClient {

@@ -18,6 +18,9 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Duty;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.Seat;
+import org.posthouse.link.Link;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
 import org.posthouse.replication.DiskCheck;
 import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
@@ -26,9 +29,6 @@ import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.QuarantineException;
 import org.posthouse.replication.ReplicationHost;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,11 +55,11 @@ final class ClusterMember implements AutoCloseable {
     private final ReplicationHost host;
     private final NodeMemory memory;
     private final Links links;
-    private final Pulse pulse;
+    private final Heartbeats heartbeats;
     private final Leases leases;
     private final ClusterReplica replica = new ClusterReplica();
     private final Runnable changed;
-    private final long processStarted = Pulse.millis();
+    private final long processStarted = Heartbeats.millis();
     private final ReentrantLock electing = new ReentrantLock();
     /// To join again, not accepted yet: asked once more under the same id, so that a request that was taken for lost
     /// and comes late does not give this node another incarnation than the one that it goes by.
@@ -80,14 +80,14 @@ final class ClusterMember implements AutoCloseable {
             ReplicationHost host,
             NodeMemory memory,
             Links links,
-            Pulse pulse,
+            Heartbeats heartbeats,
             Leases leases,
             Runnable changed) {
         this.settings = settings;
         this.host = host;
         this.memory = memory;
         this.links = links;
-        this.pulse = pulse;
+        this.heartbeats = heartbeats;
         this.leases = leases;
         this.changed = changed;
     }
@@ -296,8 +296,8 @@ final class ClusterMember implements AutoCloseable {
 
     private void lead(long term) {
         InputLog inputs = new InputLog(settings.folder().resolve("agent").resolve("inputs"));
-        CoordinatorLoop next =
-                new CoordinatorLoop(member, replica, pulse, leases, inputs, processStarted, settings.forming(), term);
+        CoordinatorLoop next = new CoordinatorLoop(
+                member, replica, heartbeats, leases, inputs, processStarted, settings.forming(), term);
         electing.lock();
         try {
             CoordinatorLoop before = coordinating;
@@ -368,7 +368,7 @@ final class ClusterMember implements AutoCloseable {
         }
         TreeMap<String, String> fields = new TreeMap<>();
         fields.put(HOPS_FIELD, Integer.toString(hops + 1));
-        fields.put(Pulse.CLUSTER_FIELD, clusterId());
+        fields.put(Heartbeats.CLUSTER_FIELD, clusterId());
         byte[] request = Json.bytes(command);
         IOException last = new IOException("this node knows no coordinator at present");
         if (hops < HOPS_MAX) {

@@ -15,11 +15,11 @@ import java.util.zip.CRC32C;
 import org.posthouse.cluster.Change;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.replication.Position;
-import org.posthouse.replication.Replica;
+import org.posthouse.replication.ReplicatedState;
 
 /// The cluster group's state machine: keeps the image in memory, rebuilt at each start from the newest snapshot (one
 /// JSON file) and the log (a [Change] as JSON in each entry).
-final class ClusterReplica implements Replica {
+final class ClusterReplica implements ReplicatedState {
     private static final String FILE = "image.json";
 
     private final ReentrantLock lock = new ReentrantLock();

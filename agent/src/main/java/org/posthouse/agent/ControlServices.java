@@ -10,10 +10,10 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.RestrictedRole;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 
 /// The calls that an agent answers: `submit`, `image`, `status`.
 final class ControlServices {
@@ -29,17 +29,17 @@ final class ControlServices {
 
     private ControlServices() {}
 
-    /// @param warrant says who decides what runs where
+    /// @param ownershipAuthority says who decides what runs where
     static void register(
             LinkServices services,
             ClusterMember cluster,
             StatusGatherer status,
-            Warrant warrant,
+            OwnershipAuthority ownershipAuthority,
             Supplier<OperatorSubmissions> around) {
         services.registerVital(ClusterMember.SUBMIT, LinkServices::nodesAndOperators, new LinkService() {
             @Override
             public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                return submit(cluster, warrant, around.get(), from, head, request);
+                return submit(cluster, ownershipAuthority, around.get(), from, head, request);
             }
         });
         services.registerVital(ClusterMember.IMAGE, LinkServices::nodesAndOperators, new LinkService() {
@@ -65,9 +65,14 @@ final class ControlServices {
     }
 
     private static byte[] submit(
-            ClusterMember cluster, Warrant warrant, OperatorSubmissions around, Link from, Opening head, byte[] request)
+            ClusterMember cluster,
+            OwnershipAuthority ownershipAuthority,
+            OperatorSubmissions around,
+            Link from,
+            Opening head,
+            byte[] request)
             throws IOException {
-        String theirs = head.fields().getOrDefault(Pulse.CLUSTER_FIELD, cluster.clusterId());
+        String theirs = head.fields().getOrDefault(Heartbeats.CLUSTER_FIELD, cluster.clusterId());
         if (!theirs.equals(cluster.clusterId())) {
             throw new IOException(from.peer() + " is in the cluster with id " + theirs + ", this node in "
                     + cluster.clusterId() + ": one of them was left behind when the cluster was recovered");
@@ -81,7 +86,8 @@ final class ControlServices {
         if (forbidden.isPresent()) {
             return Json.bytes(new Reply(false, "a restricted operator may not " + forbidden.get(), new TreeMap<>()));
         }
-        if (warrant.decider() == Warrant.Decider.OUTSIDE && command.origin() == Command.Origin.PLACING_OPERATOR) {
+        if (ownershipAuthority.decider() == OwnershipAuthority.Decider.OUTSIDE
+                && command.origin() == Command.Origin.PLACING_OPERATOR) {
             return Json.bytes(new Reply(false, NOT_PLACED_HERE, new TreeMap<>()));
         }
         long end = System.nanoTime() + deadline(head).toNanos();

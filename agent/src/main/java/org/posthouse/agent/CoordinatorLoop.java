@@ -32,7 +32,7 @@ final class CoordinatorLoop {
 
     private final GroupMember member;
     private final ClusterReplica replica;
-    private final Pulse pulse;
+    private final Heartbeats heartbeats;
     private final Leases leases;
     private final InputLog inputs;
     private final long processStarted;
@@ -47,7 +47,7 @@ final class CoordinatorLoop {
     CoordinatorLoop(
             GroupMember member,
             ClusterReplica replica,
-            Pulse pulse,
+            Heartbeats heartbeats,
             Leases leases,
             InputLog inputs,
             long processStarted,
@@ -55,7 +55,7 @@ final class CoordinatorLoop {
             long term) {
         this.member = member;
         this.replica = replica;
-        this.pulse = pulse;
+        this.heartbeats = heartbeats;
         this.leases = leases;
         this.term = term;
         this.inputs = inputs;
@@ -91,17 +91,17 @@ final class CoordinatorLoop {
 
     private void run() {
         LOG.info("This node coordinates the cluster now.");
-        pulse.count();
-        long nextTick = Pulse.millis();
-        try (LeaseLoop lease = new LeaseLoop(member, replica, pulse, leases, term)) {
+        heartbeats.count();
+        long nextTick = Heartbeats.millis();
+        try (LeaseLoop lease = new LeaseLoop(member, replica, heartbeats, leases, term)) {
             lease.start();
             while (!ended) {
-                Waiting next = waiting.poll(Math.max(1, nextTick - Pulse.millis()), TimeUnit.MILLISECONDS);
+                Waiting next = waiting.poll(Math.max(1, nextTick - Heartbeats.millis()), TimeUnit.MILLISECONDS);
                 if (next != null) {
                     answer(next);
                 }
-                if (Pulse.millis() >= nextTick) {
-                    nextTick = Pulse.millis() + HeartbeatTable.TICK_MILLIS;
+                if (Heartbeats.millis() >= nextTick) {
+                    nextTick = Heartbeats.millis() + HeartbeatTable.TICK_MILLIS;
                     tick();
                 }
             }
@@ -123,8 +123,8 @@ final class CoordinatorLoop {
                 }
                 return;
             }
-            boolean settling = Pulse.millis() - processStarted < SETTLING_MILLIS;
-            decide(new Command.Tick(pulse.tick(settling)));
+            boolean settling = Heartbeats.millis() - processStarted < SETTLING_MILLIS;
+            decide(new Command.Tick(heartbeats.tick(settling)));
             noteCertificates();
         } catch (IOException e) {
             LOG.info("A tick's events were not applied, the next one decides anew: {}", e.getMessage());
@@ -135,7 +135,7 @@ final class CoordinatorLoop {
 
     private void noteCertificates() throws IOException, InterruptedException {
         ClusterImage image = replica.image();
-        SortedMap<String, Certificates.Certificate> seen = pulse.certificates();
+        SortedMap<String, Certificates.Certificate> seen = heartbeats.certificates();
         if (image.featureLevel() >= Certificates.LEVEL && image.knowsNot(seen)) {
             decide(new Command.NoteCertificates(seen));
         }

@@ -153,8 +153,8 @@ final class Duties implements AutoCloseable {
                 parts.memory().incarnation(),
                 parts.processAgeMillis(),
                 groups,
-                parts.pulse().peers(),
-                parts.pulse().seenOpen(image),
+                parts.heartbeats().peers(),
+                parts.heartbeats().seenOpen(image),
                 lately(asked),
                 lately(fresh));
     }

@@ -12,9 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 
 /// What a node keeps that a fault can be explained from, for operators: the end of its logs, and the inputs of its
 /// time as coordinator. Secrets are taken out here, before anything leaves the node. Only these files can be asked for;

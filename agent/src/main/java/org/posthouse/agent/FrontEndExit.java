@@ -1,7 +1,7 @@
 package org.posthouse.agent;
 
 import java.util.Set;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 
 /// A front end as a way out for mail.
 ///

@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.Facts;
 import org.posthouse.cluster.FrontEnds;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.posthouse.wire.LogText;
-import org.posthouse.wire.Opening;
 
 /// Front ends as this node hears them: each tells all nodes every 150 ms that it is there, what it carries, and which
 /// of the public addresses it has. The coordinator decides by it who holds those.

@@ -39,9 +39,14 @@ import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.QuarantineException;
-import org.posthouse.replication.Replica;
+import org.posthouse.replication.ReplicatedState;
 import org.posthouse.replication.ReplicationHost;
 import org.posthouse.replication.WitnessReplica;
+import org.posthouse.resources.IpAddress;
+import org.posthouse.resources.ResourceOpener;
+import org.posthouse.resources.ServiceContext;
+import org.posthouse.resources.Services;
+import org.posthouse.resources.Upkeep;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +76,7 @@ final class HostedServer implements AutoCloseable {
     /// @param changed to be called after anything that heartbeats or duties should know of; returns at once
     /// @param routes told when a gate opens here
     /// @param leases this node's side of the node lease
-    /// @param warrant who says what may be online here that must never be online twice
+    /// @param ownershipAuthority who says what may be online here that must never be online twice
     /// @param bodies where other replicas' bodies come from
     /// @param names of users in the mail store
     /// @param storeLevel that every node can apply by
@@ -84,9 +89,9 @@ final class HostedServer implements AutoCloseable {
             StoreSettings settings,
             NodeMemory remembered,
             Runnable changed,
-            Routes routes,
+            RouteAnnouncer routes,
             Leases leases,
-            Warrant warrant,
+            OwnershipAuthority ownershipAuthority,
             BodyRepairs.Source bodies,
             StoreNames names,
             IntSupplier storeLevel,
@@ -105,8 +110,8 @@ final class HostedServer implements AutoCloseable {
         this.store = new LocalStore(name, around.names());
         this.repairs = new BodyRepairs(
                 name, around.folder().resolveSibling("repair"), this::group, this::others, around.bodies());
-        this.services =
-                new Services(name, Services.Threads.OWN, Services.Patience.DEFAULT, Pulse::millis, around.halt()::halt);
+        this.services = new Services(
+                name, Services.Threads.OWN, Services.Patience.DEFAULT, Heartbeats::millis, around.halt()::halt);
     }
 
     String name() {
@@ -124,7 +129,7 @@ final class HostedServer implements AutoCloseable {
                         around.node(),
                         store,
                         types,
-                        () -> around.warrant().leftMillis(name),
+                        () -> around.ownershipAuthority().leftMillis(name),
                         upkeep,
                         () -> addresses));
     }
@@ -323,7 +328,7 @@ final class HostedServer implements AutoCloseable {
 
     @FunctionalInterface
     private interface Beginning {
-        GroupMember begin(Replica replica, GroupListener listener) throws IOException;
+        GroupMember begin(ReplicatedState replica, GroupListener listener) throws IOException;
     }
 
     /// Votes and keeps the log, and nothing else.
@@ -339,8 +344,8 @@ final class HostedServer implements AutoCloseable {
             beginWitness(incarnation, beginning);
         } else {
             String self = around.node() + "." + incarnation;
-            Gate gate = around.warrant().decider() == Warrant.Decider.OUTSIDE
-                    ? new Gate(self, () -> around.warrant().confirm(name))
+            Gate gate = around.ownershipAuthority().decider() == OwnershipAuthority.Decider.OUTSIDE
+                    ? new Gate(self, () -> around.ownershipAuthority().confirm(name))
                     : new Gate(self);
             begin(incarnation, around.folder().resolve(name), gate, beginning);
         }

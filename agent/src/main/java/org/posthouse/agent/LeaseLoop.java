@@ -26,7 +26,7 @@ final class LeaseLoop implements AutoCloseable {
 
     private final GroupMember member;
     private final ClusterReplica replica;
-    private final Pulse pulse;
+    private final Heartbeats heartbeats;
     private final Leases leases;
     private final long term;
     private final BootClock clock = new BootClock();
@@ -35,10 +35,10 @@ final class LeaseLoop implements AutoCloseable {
     private final NudgedLoop loop;
     private volatile boolean ended;
 
-    LeaseLoop(GroupMember member, ClusterReplica replica, Pulse pulse, Leases leases, long term) {
+    LeaseLoop(GroupMember member, ClusterReplica replica, Heartbeats heartbeats, Leases leases, long term) {
         this.member = member;
         this.replica = replica;
-        this.pulse = pulse;
+        this.heartbeats = heartbeats;
         this.leases = leases;
         this.term = term;
         this.loop = new NudgedLoop("lease", EVERY_MILLIS, this::answerAll);
@@ -72,7 +72,7 @@ final class LeaseLoop implements AutoCloseable {
 
     private List<Facts.Heartbeat> unanswered() {
         List<Facts.Heartbeat> words = new ArrayList<>();
-        pulse.peers().forEach((node, heartbeat) -> {
+        heartbeats.peers().forEach((node, heartbeat) -> {
             if (answered.getOrDefault(node, -1L) != heartbeat.lease().saidAt()) {
                 words.add(heartbeat);
             }

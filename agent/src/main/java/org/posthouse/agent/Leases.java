@@ -10,15 +10,15 @@ import org.posthouse.cluster.LeaseAnswer;
 import org.posthouse.cluster.LeaseWord;
 import org.posthouse.cluster.NodeLease;
 import org.posthouse.cluster.OpenEpoch;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// This node's side of the node lease ([NodeLease]): what it says in heartbeats, and the coordinator's answers.
-final class Leases implements LinkService, Warrant {
+final class Leases implements LinkService, OwnershipAuthority {
     static final String KIND = "lease";
     private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
 

@@ -1,10 +1,10 @@
 package org.posthouse.agent;
 
 import java.util.function.Consumer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LoginFailure;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
+import org.posthouse.login.LoginFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

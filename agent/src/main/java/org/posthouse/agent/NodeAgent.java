@@ -37,6 +37,15 @@ import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Route;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkListener;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.login.LoginFailure;
+import org.posthouse.login.LoginSuccess;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreMemory;
@@ -44,17 +53,9 @@ import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.RatisHost;
 import org.posthouse.replication.Settings;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.support.MailCheck;
 import org.posthouse.wire.HolderClock;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkListener;
-import org.posthouse.wire.LinkServer;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.LoginFailure;
-import org.posthouse.wire.LoginSuccess;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +74,7 @@ public final class NodeAgent implements AutoCloseable {
     private final LinkServer server;
     private final RatisHost host;
     private final StoreMemory memory;
-    private final Routes routes;
+    private final RouteAnnouncer routes;
     private final Duties duties;
     private final StatusGatherer status;
     private final NodeTests tests;
@@ -86,16 +87,16 @@ public final class NodeAgent implements AutoCloseable {
     static final class Parts {
         private final NodeSettings settings;
         private final List<ResourceType<ServiceContext>> types;
-        private final long started = Pulse.millis();
+        private final long started = Heartbeats.millis();
         private final long process = System.currentTimeMillis();
         private final SortedMap<String, HostedServer> servers = new ConcurrentSkipListMap<>();
-        private final FrontEndTable frontEnds = new FrontEndTable(Pulse::millis);
+        private final FrontEndTable frontEnds = new FrontEndTable(Heartbeats::millis);
         private volatile Consumer<String> leaving = _ -> {};
         private final DiskWatch disk;
         private NodeMemory remembered;
         private FormatHold formatHold;
         private Links links;
-        private Pulse pulse;
+        private Heartbeats heartbeats;
         private Leases leases;
         private ClusterMember cluster;
         private HostedServer.Surroundings around;
@@ -104,7 +105,7 @@ public final class NodeAgent implements AutoCloseable {
         private Parts(NodeSettings settings, List<ResourceType<ServiceContext>> types) {
             this.settings = settings;
             this.types = types;
-            this.disk = new DiskWatch(settings.folder().resolve("agent"), Pulse::millis);
+            this.disk = new DiskWatch(settings.folder().resolve("agent"), Heartbeats::millis);
         }
 
         NodeSettings settings() {
@@ -119,8 +120,8 @@ public final class NodeAgent implements AutoCloseable {
             return links;
         }
 
-        Pulse pulse() {
-            return pulse;
+        Heartbeats heartbeats() {
+            return heartbeats;
         }
 
         void leaving(String virtualServer) {
@@ -139,9 +140,9 @@ public final class NodeAgent implements AutoCloseable {
             return cluster;
         }
 
-        /// See [Warrant#note].
+        /// See [OwnershipAuthority#note].
         String note() {
-            return around.warrant().note();
+            return around.ownershipAuthority().note();
         }
 
         Collection<HostedServer> servers() {
@@ -158,7 +159,7 @@ public final class NodeAgent implements AutoCloseable {
         }
 
         long processAgeMillis() {
-            return Pulse.millis() - started;
+            return Heartbeats.millis() - started;
         }
 
         /// What this node tells of the types of resources that it knows.
@@ -231,7 +232,7 @@ public final class NodeAgent implements AutoCloseable {
             boolean readable = cluster.replica().image().featureLevel() >= Disk.LEVEL;
             heartbeat = readable ? heartbeat.with(disk.told()) : heartbeat;
             return cluster.coordinates()
-                    ? heartbeat.telling(Facts.outdated(cluster.replica().image(), pulse.peers()))
+                    ? heartbeat.telling(Facts.outdated(cluster.replica().image(), heartbeats.peers()))
                     : heartbeat;
         }
     }
@@ -243,7 +244,7 @@ public final class NodeAgent implements AutoCloseable {
         parts.formatHold = new FormatHold(folder);
         parts.remembered = new NodeMemory(folder.resolve("agent"));
         parts.links = new Links(settings.identity(), settings.services(), settings.links());
-        parts.pulse = new Pulse(
+        parts.heartbeats = new Heartbeats(
                 settings.clusterId().toString(),
                 parts.links,
                 parts::heartbeat,
@@ -253,16 +254,16 @@ public final class NodeAgent implements AutoCloseable {
         SnapshotTransfer snapshots = new SnapshotTransfer(parts.links, this::host);
         BodyTransfer bodies = new BodyTransfer(parts.links, this::group);
         host = RatisHost.start(replicationSettings(settings, snapshots));
-        routes = new Routes(this::knownRoutes);
+        routes = new RouteAnnouncer(this::knownRoutes);
         duties = new Duties(parts);
         Runnable changed = () -> {
             duties.nudge();
-            parts.pulse.nudge();
+            parts.heartbeats.nudge();
         };
         parts.leases = new Leases(settings.node(), parts.links, new HolderClock(), parts.process, () -> parts.servers()
                 .forEach(HostedServer::lease));
-        parts.cluster =
-                new ClusterMember(settings, host, parts.remembered, parts.links, parts.pulse, parts.leases, changed);
+        parts.cluster = new ClusterMember(
+                settings, host, parts.remembered, parts.links, parts.heartbeats, parts.leases, changed);
         parts.around = new HostedServer.Surroundings(
                 settings.node(),
                 folder.resolve("store"),
@@ -279,7 +280,7 @@ public final class NodeAgent implements AutoCloseable {
                 changed,
                 routes,
                 parts.leases,
-                settings.warrant().orElse(parts.leases),
+                settings.ownershipAuthority().orElse(parts.leases),
                 bodies,
                 new StoreNames(
                         () -> parts.cluster.replica().image().directory(),
@@ -304,7 +305,7 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     private void register(LinkServices services, SnapshotTransfer snapshots, BodyTransfer bodies) {
-        services.register(Pulse.KIND, LinkServices::nodes, parts.pulse);
+        services.register(Heartbeats.KIND, LinkServices::nodes, parts.heartbeats);
         services.register(SnapshotTransfer.KIND, LinkServices::nodes, snapshots);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
         services.register(Leases.KIND, LinkServices::nodes, parts.leases);
@@ -313,14 +314,14 @@ public final class NodeAgent implements AutoCloseable {
                 LinkServices::nodesAndOperators,
                 new Evidence(parts.settings.folder(), parts.settings.node()));
         services.register(NodeTests.KIND, LinkServices::nodesAndOperators, tests);
-        services.registerVital(Routes.KIND, LinkServices::nodesAndFrontEnds, routes);
+        services.registerVital(RouteAnnouncer.KIND, LinkServices::nodesAndFrontEnds, routes);
         services.register(
                 LoginFailure.WORD,
                 LinkServices::nodesAndFrontEnds,
                 new LoginFailures(failure -> routes.publish(failure)));
         parts.frontEnds.whenBack(routes::repeatAddresses);
         services.register(FrontEndTable.KIND, LinkServices::nodesAndFrontEnds, parts.frontEnds);
-        ControlServices.register(services, parts.cluster, status, parts.around.warrant(), () -> submissions);
+        ControlServices.register(services, parts.cluster, status, parts.around.ownershipAuthority(), () -> submissions);
     }
 
     /// Starts the cluster service on this node: opens what its folder holds, and forms, or asks to be taken into,
@@ -342,7 +343,7 @@ public final class NodeAgent implements AutoCloseable {
         parts.cluster.replica().listen(this::imageChanged);
         parts.links.listen(new Neighbours());
         parts.disk.start();
-        parts.pulse.start();
+        parts.heartbeats.start();
         Thread.ofPlatform().daemon().name("cluster-group").start(parts.cluster::begin);
         for (String group : parts.remembered.held().keySet()) {
             parts.server(group).reopen();
@@ -353,8 +354,8 @@ public final class NodeAgent implements AutoCloseable {
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
                     parts.servers().forEach(hosted -> {
-                        hosted.tick(Retentions.of(image(), parts.pulse.facts(), hosted.name()));
-                        hosted.cover(image(), parts.pulse().peers());
+                        hosted.tick(Retentions.of(image(), parts.heartbeats.facts(), hosted.name()));
+                        hosted.cover(image(), parts.heartbeats().peers());
                     });
                     removed.tick(image());
                 },
@@ -586,7 +587,7 @@ public final class NodeAgent implements AutoCloseable {
         duties.close();
         timer.shutdown();
         parts.cluster.close();
-        parts.pulse.close();
+        parts.heartbeats.close();
         parts.disk.close();
         parts.servers().forEach(HostedServer::close);
         host.close();

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.PeerIdentity;
 import org.posthouse.mailstore.StoreSettings;
-import org.posthouse.replication.Limits;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.PeerIdentity;
+import org.posthouse.replication.RaftLimits;
 
 /// What a node is started with.
 ///
@@ -25,7 +25,8 @@ import org.posthouse.wire.PeerIdentity;
 /// @param forming the cluster's first image, if the cluster was just planned and never ran; must be empty for a node
 ///     whose folder was lost
 /// @param halt ends the process at once, for a reason: a leader with a hung disk that nobody outside can depose
-/// @param warrant whose word counts for what must never be online twice, if not the coordinator's; the cluster then has
+/// @param ownershipAuthority whose word counts for what must never be online twice, if not the coordinator's; the
+// cluster then has
 ///     one node
 public record NodeSettings(
         UUID clusterId,
@@ -39,10 +40,10 @@ public record NodeSettings(
         LinkSettings links,
         SortedMap<String, InetSocketAddress> peers,
         Optional<Forming> forming,
-        Limits replication,
+        RaftLimits replication,
         StoreSettings store,
         Halt halt,
-        Optional<Warrant> warrant) {
+        Optional<OwnershipAuthority> ownershipAuthority) {
 
     /// A cluster that was planned and never ran.
     ///
@@ -82,7 +83,7 @@ public record NodeSettings(
                 LinkSettings.DEFAULT,
                 peers,
                 forming,
-                Limits.DEFAULTS,
+                RaftLimits.DEFAULTS,
                 StoreSettings.defaults(),
                 halt,
                 Optional.empty());

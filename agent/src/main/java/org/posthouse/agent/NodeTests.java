@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.posthouse.support.ClusterFacts.PathFacts;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.NodeFacts;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
 
 /// Makes the [NodeTest]s of this node when an operator, or the coordinator's node, asks for one; passes the question on
 /// to a node that the asker has no link to. A test ends early when the link of who asked is gone.
@@ -50,7 +50,7 @@ final class NodeTests implements LinkService {
     private static final Duration NAMES_MAX = Duration.ofSeconds(5);
 
     private final NodeAgent.Parts parts;
-    private final Routes routes;
+    private final RouteAnnouncer routes;
     private final MachineReading machine = new MachineReading(Path.of("/"));
     private volatile Supplier<List<MailCheck>> mail = List::of;
     private volatile Supplier<List<MailCheck>> certificates = List::of;
@@ -76,7 +76,7 @@ final class NodeTests implements LinkService {
             SortedMap<String, String> sharedFolders,
             List<String> frontEnds) {}
 
-    NodeTests(NodeAgent.Parts parts, Routes routes) {
+    NodeTests(NodeAgent.Parts parts, RouteAnnouncer routes) {
         this.parts = parts;
         this.routes = routes;
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 
 /// Surrounds each command that an operator gives this node, to record or refuse it.
 public interface OperatorSubmissions {

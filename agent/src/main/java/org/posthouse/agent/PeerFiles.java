@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
 
 /// Bytes that one node asks another for, on a stream of their own. The first byte of the answer is 0; what cannot be
 /// given ends the stream with a reason instead.

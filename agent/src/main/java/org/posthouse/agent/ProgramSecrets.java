@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.resources.GenericService;
 import org.posthouse.support.Redaction;
 
 /// Takes commands and environment of outside programs out of evidence, whole: no pattern knows what is secret in them.

@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Command;
+import org.posthouse.link.Link;
 import org.posthouse.support.Catalog;
 import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.Comparison;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
-import org.posthouse.wire.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,15 +6,15 @@ import java.io.InputStream;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.MemberId;
 import org.posthouse.replication.RatisHost;
 import org.posthouse.replication.SnapshotSource;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.Opening;
 
 /// Snapshots between nodes, as streams of kind `snapshot` ([PeerFiles]): without a field `file` the manifest, with it
 /// that file of the snapshot `index` from `offset` on.

@@ -29,9 +29,9 @@ import org.posthouse.cluster.Scanning;
 import org.posthouse.cluster.Survival;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Digest;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,7 +103,7 @@ final class StatusGatherer {
     StatusReport gather() {
         ClusterImage groups = parts.cluster().replica().image();
         ClusterImage recorded = groups.named();
-        Facts facts = groups.named(parts.pulse().facts());
+        Facts facts = groups.named(parts.heartbeats().facts());
         // Without a quorum nothing is recorded; what this node hears itself is shown all the same.
         ClusterImage image = Coordinator.seen(recorded, facts, System.currentTimeMillis());
         Map<String, Local> answers = new TreeMap<>();

@@ -91,7 +91,7 @@ public record StatusReport(
             String address, String networkInterface, String holder, boolean held, long epoch, String trouble) {}
 
     /// @param coordinator the node that leads the cluster group, `""` while none is known
-    /// @param note see [Warrant#note]
+    /// @param note see [OwnershipAuthority#note]
     /// @param validation what the newest validation on schedule has found
     public record ClusterStatus(
             String name,

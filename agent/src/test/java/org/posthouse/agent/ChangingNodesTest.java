@@ -20,7 +20,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.PeerIdentity;
+import org.posthouse.link.PeerIdentity;
 
 /// Nodes join a cluster of real agents, are lost for long, and leave.
 @Timeout(600)

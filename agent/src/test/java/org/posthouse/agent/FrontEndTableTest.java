@@ -14,10 +14,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.Facts;
 import org.posthouse.cluster.FrontEnds;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 
 class FrontEndTableTest {
     private static final byte[] NOTHING = new byte[0];

@@ -20,8 +20,8 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 
 /// One of three real agents goes on alone, and the cluster grows again.
 @Timeout(600)
@@ -203,7 +203,7 @@ class NodeRecoveryTest {
             // One that asks to be let in again is told that it is in another cluster.
             Link towards = cluster.agents.get("n2").links().await("node:n1", Duration.ofSeconds(30));
             Opening head = new Opening(
-                    ClusterMember.SUBMIT, new TreeMap<>(Map.of(Pulse.CLUSTER_FIELD, cluster.id.toString())));
+                    ClusterMember.SUBMIT, new TreeMap<>(Map.of(Heartbeats.CLUSTER_FIELD, cluster.id.toString())));
             byte[] rejoin = Json.bytes(new Command.RejoinNode("n2", true, 0, 0, "x"));
             assertThatThrownBy(() -> towards.call(head, rejoin, Duration.ofSeconds(10)))
                     .hasMessageContaining("left behind");

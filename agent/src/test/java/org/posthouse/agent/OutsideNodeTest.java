@@ -23,10 +23,10 @@ class OutsideNodeTest {
 
     @Test
     void whatRunsWhereIsNotThisClustersToDecideAllElseIs() throws Exception {
-        try (var warrant = new OutsideWarrant("a folder", "a test", () -> true, reason -> {});
+        try (var ownershipAuthority = new OutsideAuthority("a folder", "a test", () -> true, reason -> {});
                 TestCluster cluster = new TestCluster(folder, 1, 1)) {
-            warrant.start();
-            cluster.warrant = Optional.of(warrant);
+            ownershipAuthority.start();
+            cluster.ownershipAuthority = Optional.of(ownershipAuthority);
             cluster.startAll();
             cluster.await("vs1 to be online", () -> "n1".equals(cluster.online.get("vs1")));
             ClusterClient operator = new ClusterClient(cluster.operator("n1"));

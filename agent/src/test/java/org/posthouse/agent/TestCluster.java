@@ -30,21 +30,22 @@ import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSettings;
-import org.posthouse.replication.Limits;
+import org.posthouse.replication.RaftLimits;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.PeerIdentity;
 
 /// A whole cluster in one process: real Ratis, real links with TLS, real stores; a service that only notes where it
 /// is online.
@@ -70,7 +71,7 @@ final class TestCluster implements AutoCloseable {
     /// Nodes that are in another cluster than they were, by name.
     final Map<String, UUID> ids = new ConcurrentHashMap<>();
     /// Who decides, if not the coordinator; for nodes that are started from now on.
-    Optional<Warrant> warrant = Optional.empty();
+    Optional<OwnershipAuthority> ownershipAuthority = Optional.empty();
     private final Path folder;
     private final Authority authority;
     private final FirstPlan plan;
@@ -153,12 +154,12 @@ final class TestCluster implements AutoCloseable {
                 peers,
                 first,
                 // All nodes share this process and, in a build, a busy machine.
-                Limits.DEFAULTS.withElection(Duration.ofMillis(600), Duration.ofMillis(1200)),
+                RaftLimits.DEFAULTS.withElection(Duration.ofMillis(600), Duration.ofMillis(1200)),
                 StoreSettings.defaults(),
                 reason -> {
                     throw new AssertionError(reason);
                 },
-                warrant);
+                ownershipAuthority);
         agents.put(
                 name, NodeAgent.start(settings, List.of(new NotingType("imap", false), new NotingType(LEASED, true))));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 
 /// What leaves a cluster as it was: one of three nodes for all of it.
 @Timeout(600)

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.FirstPlan;
+import org.posthouse.link.Authority;
 import org.posthouse.support.Catalog;
 import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.NodeFacts;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
 import org.posthouse.wire.TlsIdentity;
 
 /// A cluster in one process is validated: what its nodes tell, and that all of them are on one machine.

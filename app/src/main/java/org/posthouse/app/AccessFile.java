@@ -17,12 +17,12 @@ import org.posthouse.directory.KeyFileTokens;
 import org.posthouse.directory.TokenVerifier;
 import org.posthouse.imap.Capabilities;
 import org.posthouse.imap.ImapAccess;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.SaslExchange;
+import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.SaslExchange;
-import org.posthouse.wire.SaslExchange.Mechanisms;
 import org.posthouse.wire.TextFile;
 
 /// `access.json` in the folder of a node or a front end, read when its process starts: who may connect how often, and
@@ -39,7 +39,7 @@ import org.posthouse.wire.TextFile;
 /// @param balancers of a front end: addresses and networks whose connections begin with a PROXY header
 /// @param capabilities of IMAP, offered or, with `-` before the name, withdrawn, with blanks between
 /// @param oauth empty to take no tokens
-record AccessFile(
+public record AccessFile(
         Optional<Integer> connections,
         Optional<Integer> connectionsPerAddress,
         Optional<Integer> connectionsPerUser,
@@ -51,7 +51,7 @@ record AccessFile(
         Optional<List<String>> balancers,
         Optional<String> capabilities,
         Optional<OAuth> oauth) {
-    static final String NAME = "access.json";
+    public static final String NAME = "access.json";
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .addModule(new com.fasterxml.jackson.datatype.jdk8.Jdk8Module())
@@ -73,7 +73,7 @@ record AccessFile(
     /// Reads the file of a process.
     ///
     /// @throws IOException if it is there and cannot be used; the message says why
-    static AccessFile of(Path folder) throws IOException {
+    public static AccessFile of(Path folder) throws IOException {
         Path file = folder.resolve(NAME);
         if (!Files.exists(file)) {
             return JSON.readValue("{}", AccessFile.class);
@@ -86,7 +86,7 @@ record AccessFile(
     }
 
     /// @throws IOException if that cannot be its content
-    static AccessFile parse(byte[] content) throws IOException {
+    public static AccessFile parse(byte[] content) throws IOException {
         AccessFile read = JSON.readValue(TextFile.utf8(content), AccessFile.class);
         read.check();
         return read;

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 
 /// The cluster as a node's agent has it; empty while that is starting.
 record AgentCluster(CompletableFuture<NodeAgent> agent) implements Secrets.Cluster {

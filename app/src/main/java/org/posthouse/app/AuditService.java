@@ -20,22 +20,22 @@ import org.posthouse.agent.OperatorSubmissions;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 
 /// The audit log for the command line. A node records each change of the image itself, whatever the operator's program
 /// says; who it is and from where comes from the link.
 ///
-/// - Call `audit` (fields of [CommandAudit], `outcome`, `reason`): the start or end of a command.
+/// - Call `audit` (fields of `CommandAudit`, `outcome`, `reason`): the start or end of a command.
 /// - Stream `audit`: an [AuditQuery] and its answer, in JSON.
-record AuditService(Audit audit) implements LinkService, OperatorSubmissions {
-    static final String KIND = "audit";
-    static final String ID = "audit-id";
-    static final String WHAT = "audit-what";
-    static final String ACCOUNT = "audit-account";
+public record AuditService(Audit audit) implements LinkService, OperatorSubmissions {
+    public static final String KIND = "audit";
+    public static final String ID = "audit-id";
+    public static final String WHAT = "audit-what";
+    public static final String ACCOUNT = "audit-account";
 
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -56,7 +56,7 @@ record AuditService(Audit audit) implements LinkService, OperatorSubmissions {
         return audit;
     }
 
-    static AuditQuery.Found find(Link node, AuditQuery query) throws IOException {
+    public static AuditQuery.Found find(Link node, AuditQuery query) throws IOException {
         try (LinkStream stream = node.open(new Opening(KIND, new TreeMap<>()))) {
             stream.readTimeout(DEADLINE);
             stream.output().write(JSON.writeValueAsBytes(query));

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 /// with or without an `i`, as mail clients count quotas.
 ///
 /// @param bytes 0 for none
-record ByteSize(long bytes) {
-    static final String FORM = "500M, 1GB or none";
+public record ByteSize(long bytes) {
+    public static final String FORM = "500M, 1GB or none";
     private static final String UNITS = "BKMGT";
     private static final Pattern SHAPE = Pattern.compile("(\\d{1,18}(?:[.,]\\d{1,6})?)\\s*(?:([KMGT])I?B?|B|BYTES)?");
 
     /// @throws IllegalArgumentException if it is none; the message says what one looks like
-    static ByteSize parse(String text) {
+    public static ByteSize parse(String text) {
         String upper = text.strip().toUpperCase(Locale.ROOT);
         if (upper.equals("NONE")) {
             return new ByteSize(0);

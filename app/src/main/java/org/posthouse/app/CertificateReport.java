@@ -28,8 +28,8 @@ import org.posthouse.support.Rule;
 ///
 /// @param acme empty while it is off
 
-record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme) {
-    static final String KIND = "certificates";
+public record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme) {
+    public static final String KIND = "certificates";
     static final CertificateReport NONE = new CertificateReport(List.of(), Optional.empty());
 
     private static final long DELIVERY_MILLIS = 60_000;
@@ -49,13 +49,13 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
     record Current(List<String> names, String serial, long issued, long ends, long renewAt, String tlsa) {}
 
     /// @param name `""` if it concerns all
-    record Failure(String name, String reason, int count, long nextTry) {
+    public record Failure(String name, String reason, int count, long nextTry) {
         String text() {
             return "ACME fails" + (name.isEmpty() ? "" : " for " + name) + ": " + reason;
         }
     }
 
-    static CertificateReport of(Acme acme, List<ShownCertificate> ports) {
+    public static CertificateReport of(Acme acme, List<ShownCertificate> ports) {
         SortedMap<String, Acme.Pause> pauses = new TreeMap<>(acme.failedNames());
         pauses.put("", acme.pause());
         pauses.values().removeIf(pause -> pause.reason().isEmpty());
@@ -83,11 +83,11 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
                                 failures)));
     }
 
-    static CertificateReport in(JsonNode status) {
+    public static CertificateReport in(JsonNode status) {
         return status.hasNonNull(KIND) ? Reports.JSON.convertValue(status.get(KIND), CertificateReport.class) : NONE;
     }
 
-    List<Failure> failures() {
+    public List<Failure> failures() {
         return acme.map(AcmeStatus::failures).orElse(List.of());
     }
 
@@ -96,7 +96,7 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
     }
 
     /// Whether a port shows another certificate than that from ACME.
-    boolean lags(ShownCertificate port) {
+    public boolean lags(ShownCertificate port) {
         return port.error().isEmpty()
                 && current().filter(now -> !now.serial().equals(port.serial())).isPresent();
     }
@@ -166,7 +166,7 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
     }
 
     /// One row for the ports of one owner that show the same.
-    String table() {
+    public String table() {
         Map<List<String>, List<ShownCertificate>> rows = ports.stream()
                 .collect(Collectors.groupingBy(
                         port -> List.of(port.owner(), port.serial(), port.error()),
@@ -197,7 +197,7 @@ record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme
     }
 
     /// For `certificate show`.
-    String text(long now) {
+    public String text(long now) {
         List<String> lines = new ArrayList<>();
         lines.add(acme.map(on -> "Requested: " + String.join(", ", on.names()) + " by " + on.challenge() + " from "
                         + on.server() + (on.ordering() ? "; an order is under way" : ""))

@@ -15,24 +15,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.posthouse.app.SampleCluster.ClientPorts;
 import org.posthouse.frontend.FrontEndSettings.Port;
-import org.posthouse.wire.Authority;
+import org.posthouse.link.Authority;
 import org.posthouse.wire.TlsIdentity;
 
 /// A sample cluster's folder: what lies where in it, and how it is made.
 ///
 /// @param dir absolute
 /// @param sample its layout
-record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
+public record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     private static final String WITHOUT_USERS = "without-users";
 
     /// The cluster in a folder, if there is one.
-    static Optional<ClusterFolder> find(Path dir) throws IOException {
+    public static Optional<ClusterFolder> find(Path dir) throws IOException {
         return SampleCluster.load(dir).map(sample -> new ClusterFolder(dir, sample));
     }
 
     /// Makes a cluster's folder: its certificate authority and a certificate for every process, before any of them
     /// starts. Each node is marked as one that forms its groups; a folder made later is not.
-    static ClusterFolder create(Path dir, SampleCluster sample) throws IOException {
+    public static ClusterFolder create(Path dir, SampleCluster sample) throws IOException {
         if (Files.exists(dir)) {
             try (Stream<Path> content = Files.list(dir)) {
                 if (content.findAny().isPresent()) {
@@ -58,14 +58,14 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// Makes a node's folder with its certificate, if it is not there: also that of a node whose folder was lost.
-    void makeNode(String node) throws IOException {
+    public void makeNode(String node) throws IOException {
         if (Files.notExists(tls(node))) {
             certify("node:" + node, sample.nodeAddress(node), process(node));
         }
     }
 
     /// The same with one node more, whose folder and certificate are made.
-    ClusterFolder withNextNode() throws IOException {
+    public ClusterFolder withNextNode() throws IOException {
         String node = sample.nextNode();
         ClusterFolder grown = new ClusterFolder(dir, sample.withNextNode());
         grown.makeNode(node);
@@ -74,7 +74,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// The same with a witness more.
-    ClusterFolder withNextWitness() throws IOException {
+    public ClusterFolder withNextWitness() throws IOException {
         String witness = sample.nextWitness();
         ClusterFolder grown = new ClusterFolder(dir, sample.withNextWitness());
         grown.makeNode(witness);
@@ -83,14 +83,14 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// The same without a node that has left the cluster; what it held is left where it is.
-    ClusterFolder without(String node) throws IOException {
+    public ClusterFolder without(String node) throws IOException {
         ClusterFolder shrunk = new ClusterFolder(dir, sample.without(node));
         shrunk.sample.save(dir);
         return shrunk;
     }
 
     /// What a node's process is told.
-    NodeSetup node(String name) {
+    public NodeSetup node(String name) {
         SortedMap<String, InetSocketAddress> peers = nodes();
         peers.remove(name);
         boolean forming = Files.exists(process(name).resolve(NodeSetup.FORMING));
@@ -109,7 +109,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// Says where mail leaves to ([OutgoingWay]).
-    Path outgoing() {
+    public Path outgoing() {
         return dir.resolve("outgoing");
     }
 
@@ -119,7 +119,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// What a front end's process is told.
-    FrontEndSetup frontEnd(String name) {
+    public FrontEndSetup frontEnd(String name) {
         ClientPorts ports = sample.ports(name);
         InetAddress loopback = InetAddress.getLoopbackAddress();
         SortedMap<Port, InetSocketAddress> listeners = new TreeMap<>(Map.of(
@@ -156,7 +156,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// Where it listens, but for what was made since.
-    List<InetSocketAddress> listening() {
+    public List<InetSocketAddress> listening() {
         List<InetSocketAddress> all = new ArrayList<>();
         for (String node : sample.nodeNames()) {
             String host = sample.nodeAddress(node);
@@ -197,7 +197,7 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
 
     @Override
     public Optional<ProcessHandle> running(String name) throws IOException {
-        return Processes.find(process(name));
+        return DetachedProcesses.find(process(name));
     }
 
     @Override
@@ -214,43 +214,43 @@ record ClusterFolder(Path dir, SampleCluster sample) implements Installation {
     }
 
     /// Whether the sample users have still to be made.
-    boolean withoutUsers() {
+    public boolean withoutUsers() {
         return Files.exists(dir.resolve(WITHOUT_USERS));
     }
 
     /// They have been made.
-    void usersMade() throws IOException {
+    public void usersMade() throws IOException {
         Files.deleteIfExists(dir.resolve(WITHOUT_USERS));
     }
 
     /// Folder of a node or front end.
-    Path process(String name) {
+    public Path process(String name) {
         return dir.resolve(name);
     }
 
     /// Certificates of a node or front end.
-    Path tls(String name) {
+    public Path tls(String name) {
         return process(name).resolve("tls");
     }
 
     /// Processes that live, nodes first.
-    List<ProcessHandle> living() throws IOException {
+    public List<ProcessHandle> living() throws IOException {
         List<ProcessHandle> living = new ArrayList<>();
         for (String name : processes()) {
-            Processes.find(process(name)).ifPresent(living::add);
+            DetachedProcesses.find(process(name)).ifPresent(living::add);
         }
         return living;
     }
 
     /// Names of all nodes and front ends.
-    List<String> processes() {
+    public List<String> processes() {
         List<String> names = new ArrayList<>(sample.nodeNames());
         names.addAll(sample.frontEndNames());
         return names;
     }
 
     /// Deletes the folder and everything in it.
-    static void delete(Path dir) throws IOException {
+    public static void delete(Path dir) throws IOException {
         if (Files.notExists(dir)) {
             return;
         }

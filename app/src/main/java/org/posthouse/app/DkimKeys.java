@@ -15,11 +15,11 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /// Call `dkim` with the field `do`: `add` (fields `domain` and `selector`, the key as request), `published`
 /// (what belongs into DNS, a line each: domain, selector, record), and for nodes alone `keys` (the same with
 /// the keys themselves).
-final class DkimKeys implements LinkService {
-    static final String KIND = "dkim";
+public final class DkimKeys implements LinkService {
+    public static final String KIND = "dkim";
 
     private static final Logger LOG = LoggerFactory.getLogger(DkimKeys.class);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -121,7 +121,7 @@ final class DkimKeys implements LinkService {
     }
 
     /// Gives a key to a node.
-    static void give(Link node, DkimKey key) throws IOException {
+    public static void give(Link node, DkimKey key) throws IOException {
         byte[] _ = node.call(
                 opening(Map.of("do", "add", "domain", key.domain(), "selector", key.selector())),
                 key.encoded().getBytes(StandardCharsets.US_ASCII),
@@ -129,7 +129,7 @@ final class DkimKeys implements LinkService {
     }
 
     /// What a node has for the DNS of a domain, by selector.
-    static Map<String, String> published(Link node, String domain) throws IOException {
+    public static Map<String, String> published(Link node, String domain) throws IOException {
         Map<String, String> found = new TreeMap<>();
         for (String[] words : lines(node, "published")) {
             if (words[0].equals(domain)) {

@@ -13,10 +13,10 @@ import org.posthouse.wire.LogText;
 /// @param record of which kind: `MX`, `SPF` ...
 /// @param found what is there, and what to do about it
 /// @param effect what happens because of it; `""` if all is well
-record DnsFinding(String record, String name, State state, String found, String effect) {
+public record DnsFinding(String record, String name, State state, String found, String effect) {
 
     /// The worse, the later.
-    enum State {
+    public enum State {
         OK,
         /// Not there, and mail flows without it.
         OPTIONAL,
@@ -25,30 +25,30 @@ record DnsFinding(String record, String name, State state, String found, String 
         WRONG;
 
         @JsonValue
-        String text() {
+        public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        boolean faulty() {
+        public boolean faulty() {
             return this == MISSING || this == WRONG;
         }
     }
 
-    DnsFinding {
+    public DnsFinding {
         found = LogText.plain(found); // DNS may say anything
     }
 
     /// A record that is being looked at.
     ///
     /// @param effect of its not being right
-    record Subject(String record, String name, String effect) {
-        DnsFinding is(State state, String found) {
+    public record Subject(String record, String name, String effect) {
+        public DnsFinding is(State state, String found) {
             return new DnsFinding(
                     record, name, state, found, state == State.OK || state == State.UNKNOWN ? "" : effect);
         }
 
         /// Of an answer without records. A failed query is never taken for a missing record.
-        DnsFinding lacking(MailDns.Answer<?> answer, State absent) {
+        public DnsFinding lacking(MailDns.Answer<?> answer, State absent) {
             return answer instanceof MailDns.Answer.Failed<?> failed
                     ? is(State.UNKNOWN, "DNS does not answer: " + failed.why())
                     : is(absent, "there is no such record");
@@ -57,12 +57,12 @@ record DnsFinding(String record, String name, State state, String found, String 
         /// Judges an answer's records.
         ///
         /// @param absent how bad it is if there are none
-        <T> DnsFinding judge(MailDns.Answer<T> answer, State absent, Function<List<T>, DnsFinding> present) {
+        public <T> DnsFinding judge(MailDns.Answer<T> answer, State absent, Function<List<T>, DnsFinding> present) {
             return answer.records().isEmpty() ? lacking(answer, absent) : present.apply(answer.records());
         }
 
         /// Judges the TXT record that begins with a version, of which there may be only one.
-        DnsFinding judgeText(MailDns dns, String version, State absent, Function<String, DnsFinding> present) {
+        public DnsFinding judgeText(MailDns dns, String version, State absent, Function<String, DnsFinding> present) {
             return judge(dns.texts(name), absent, texts -> {
                 Pattern start = Pattern.compile("(?i)[\\s\"]*" + version.replace("=", "\\s*=\\s*"));
                 List<String> meant = texts.stream()

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.posthouse.agent.ServiceContext;
 import org.posthouse.cluster.EngineHealth;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ScanCommand;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.resources.ServiceContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,18 +7,18 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.posthouse.agent.ProgramAccount;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.EngineHealth;
 import org.posthouse.cluster.MailProperty;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.resources.ProgramAccount;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Deadline;
 import org.posthouse.scan.Engine;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.Origin;
-import org.posthouse.scan.Report;
+import org.posthouse.scan.ScanReport;
 import org.posthouse.scan.Signatures;
 import org.posthouse.scan.WatchedEngine;
 
@@ -72,7 +72,7 @@ final class EngineRun implements AutoCloseable {
 
     private record Unusable(String why) implements Engine {
         @Override
-        public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
+        public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
             throw new IOException(why);
         }
 

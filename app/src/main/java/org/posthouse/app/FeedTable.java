@@ -18,18 +18,18 @@ import org.posthouse.nntp.Peer;
 
 /// News peers in the registry, by the name of their feed. An entry's secret is our password at that peer. Its
 /// account is kept by [User#storedAs], which whoever gets the address next does not have.
-final class FeedTable {
-    static final String NAME = "news-feeds";
-    static final int FEEDS_MAX = 100;
+public final class FeedTable {
+    public static final String NAME = "news-feeds";
+    public static final int FEEDS_MAX = 100;
     static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     /// In place of an account that was removed. Nobody logs in so.
-    static final String REMOVED = "(removed)";
+    public static final String REMOVED = "(removed)";
 
     private FeedTable() {}
 
     /// By name, each with the address that its account has now.
-    static List<Peer> all(ClusterImage image) {
+    public static List<Peer> all(ClusterImage image) {
         List<Peer> peers = new ArrayList<>();
         for (Registry.Entry entry : image.registry().table(NAME).values()) {
             try {
@@ -57,7 +57,7 @@ final class FeedTable {
     /// Adds a feed, or replaces it.
     ///
     /// @param sealed the password, encrypted; `""` for none
-    static UpdateRegistry put(ClusterImage image, Peer peer, String sealed) throws JsonProcessingException {
+    public static UpdateRegistry put(ClusterImage image, Peer peer, String sealed) throws JsonProcessingException {
         String account = peer.in().account();
         Peer kept = account.isEmpty()
                 ? peer
@@ -70,13 +70,13 @@ final class FeedTable {
                 Write.put(NewsOffer.CLEAR_LOGINS, peer.name(), clearLogin(peer)));
     }
 
-    static UpdateRegistry remove(String name) {
+    public static UpdateRegistry remove(String name) {
         return UpdateRegistry.of(
                 "feed " + name + " is removed", Write.remove(NAME, name), Write.remove(NewsOffer.CLEAR_LOGINS, name));
     }
 
     /// What front ends are told of it; `""` for nothing.
-    static String clearLogin(Peer peer) {
+    public static String clearLogin(Peer peer) {
         return peer.in().loginInClear()
                 ? new NewsOffer.ClearLogin(peer.in().account(), peer.in().from()).word()
                 : "";

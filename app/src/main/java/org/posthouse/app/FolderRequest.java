@@ -16,7 +16,7 @@ import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.StoreException;
 
 /// What `posthouse folder` asks of the owner of a virtual server. Each travels as JSON under its simple name.
-sealed interface FolderRequest {
+public sealed interface FolderRequest {
     /// @return the folders that it is about, as they are afterwards
     /// @throws StoreException if it is refused
     List<PublicFolder> carryOut(MailStore store);
@@ -69,7 +69,7 @@ sealed interface FolderRequest {
 
     /// Settings to be changed; null leaves one as it is.
     record Edit(String description, String newsgroup, Boolean moderated, Integer expireDays, Long quotaBytes) {
-        static final Edit NOTHING = new Edit(null, null, null, null, null);
+        public static final Edit NOTHING = new Edit(null, null, null, null, null);
 
         FolderSettings of(FolderSettings before) {
             return new FolderSettings(

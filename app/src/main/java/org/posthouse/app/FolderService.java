@@ -14,17 +14,17 @@ import org.posthouse.app.FolderRequest.Shown;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.folders.PublicFolder;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// Carries a [FolderRequest] to the owner of a virtual server: stream `folders`, JSON both ways.
-record FolderService(NodeAgent agent) implements LinkService {
+public record FolderService(NodeAgent agent) implements LinkService {
     static final String KIND = "folders";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -38,14 +38,14 @@ record FolderService(NodeAgent agent) implements LinkService {
 
     /// @param error `""` for none
     /// @param again whether the error is no refusal, so that another owner may do it
-    record Reply(List<Shown> folders, String error, boolean again) {
-        static Reply failed(String error, boolean again) {
+    public record Reply(List<Shown> folders, String error, boolean again) {
+        public static Reply failed(String error, boolean again) {
             return new Reply(List.of(), error, again);
         }
     }
 
     /// @param server as operators name it
-    static Reply ask(Link owner, String server, FolderRequest request) throws IOException {
+    public static Reply ask(Link owner, String server, FolderRequest request) throws IOException {
         Map<String, String> fields =
                 Map.of(SERVER, server, REQUEST, request.getClass().getSimpleName());
         try (LinkStream stream = owner.open(new Opening(KIND, new TreeMap<>(fields)))) {
@@ -110,7 +110,7 @@ record FolderService(NodeAgent agent) implements LinkService {
     }
 
     /// Whether the directory has an address as that of a public folder of a storage group.
-    static boolean leadsTo(DirectoryImage directory, String address, String group) {
+    public static boolean leadsTo(DirectoryImage directory, String address, String group) {
         return Optional.ofNullable(directory.aliases().get(address))
                 .flatMap(DirectoryImage.Alias::folderHome)
                 .equals(Optional.of(group));

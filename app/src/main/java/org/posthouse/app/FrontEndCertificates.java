@@ -4,13 +4,13 @@ import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.posthouse.certificates.CertificateReceiver;
 import org.posthouse.certificates.HttpResponder;
 import org.posthouse.certificates.MailPort;
 import org.posthouse.certificates.PortWatch;
-import org.posthouse.certificates.Receiver;
 import org.posthouse.frontend.FrontEnd;
+import org.posthouse.link.LinkServices;
 import org.posthouse.wire.Balancers;
-import org.posthouse.wire.LinkServices;
 
 /// Wires a front end to `certificates`.
 final class FrontEndCertificates {
@@ -20,7 +20,9 @@ final class FrontEndCertificates {
     static void start(FrontEndSetup setup, FrontEnd frontEnd) {
         Balancers balancers = frontEnd.settings().balancers();
         HttpResponder responder = new HttpResponder(() -> addresses(setup.http(), frontEnd), balancers);
-        frontEnd.services().register(Receiver.KIND, LinkServices::nodes, new Receiver(setup.tls(), responder));
+        frontEnd.services()
+                .register(
+                        CertificateReceiver.KIND, LinkServices::nodes, new CertificateReceiver(setup.tls(), responder));
         PortWatch watch = new PortWatch(frontEnd.settings().tls(), balancers, InstantSource.system());
         Repeating.start("certificate-ports", () -> {
             List<MailPort> ports = setup.listeners().keySet().stream()

@@ -19,8 +19,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.PublicAddress;
 import org.posthouse.dns.OwnNetwork;
+import org.posthouse.link.Tunnel;
 import org.posthouse.transport.Dialer;
-import org.posthouse.wire.Tunnel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,16 +10,16 @@ import org.posthouse.frontend.FrontEndSettings;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.Sharing;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.Renewal;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.smtp.SmtpOptions;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.PeerIdentity;
-import org.posthouse.wire.Renewal;
 import org.posthouse.wire.TlsIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A process that is a front end.
-final class FrontEndProcess {
+public final class FrontEndProcess {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEndProcess.class);
 
     private FrontEndProcess() {}
@@ -28,7 +28,7 @@ final class FrontEndProcess {
     ///
     /// @param besideNode whether it may run on the machine of a node
     /// @throws IOException if it cannot, or must not, run here
-    static void run(FrontEndSetup setup, boolean besideNode) throws IOException, InterruptedException {
+    public static void run(FrontEndSetup setup, boolean besideNode) throws IOException, InterruptedException {
         if (!besideNode) {
             Optional<String> refusal = SameMachine.byAddress(setup.nodes());
             if (refusal.isPresent()) {
@@ -62,7 +62,7 @@ final class FrontEndProcess {
     }
 
     /// Starts the front end in this process.
-    static FrontEnd start(FrontEndSetup setup) throws IOException {
+    public static FrontEnd start(FrontEndSetup setup) throws IOException {
         Path tls = setup.tls();
         Renewal.beforeStart(tls, setup.authority());
         PeerIdentity identity = PeerIdentity.load(tls);

@@ -15,7 +15,7 @@ import org.posthouse.frontend.FrontEndSettings.Port;
 /// @param hostName as it greets
 /// @param domain whose postmaster is meant by `postmaster` alone
 /// @param loginInClear whether passwords may be sent without TLS
-record FrontEndSetup(
+public record FrontEndSetup(
         String name,
         Path folder,
         Path authority,
@@ -27,7 +27,7 @@ record FrontEndSetup(
         boolean loginInClear) {
 
     /// Certificates.
-    Path tls() {
+    public Path tls() {
         return folder.resolve("tls");
     }
 }

@@ -17,7 +17,7 @@ import org.posthouse.dns.OwnNetwork;
 import org.posthouse.mailauth.DomainNames;
 
 /// Domains, hosts and networks as people type or paste them. All throw [IllegalArgumentException] with what is wrong.
-final class HostNames {
+public final class HostNames {
     private static final Pattern SERVER = Pattern.compile("(?:(?<scheme>smtps?|submissions?)://)?"
             + "(?:\\[(?<literal>[^]]+)]|(?<host>[^:/@]+))" + "(?::(?<port>\\d{1,5}|smtps?|submissions?))?/?");
     private static final Map<String, Integer> PORTS =
@@ -32,10 +32,10 @@ final class HostNames {
     ///
     /// @param address `HOST:PORT`
     /// @param implicitTls whether its scheme or its port means TLS from the first byte
-    record Server(String address, boolean implicitTls) {}
+    public record Server(String address, boolean implicitTls) {}
 
     /// A name without what is pasted around it (`@`, `https://`, a final dot), in lower case and its own script.
-    static String bare(String typed) {
+    public static String bare(String typed) {
         return Normalizer.normalize(typed.strip(), Normalizer.Form.NFC)
                 .toLowerCase(Locale.ROOT)
                 .replaceFirst("^([a-z]+://|@)", "")
@@ -43,7 +43,7 @@ final class HostNames {
     }
 
     /// A name as DNS has it.
-    static String ascii(String typed) {
+    public static String ascii(String typed) {
         String name = bare(typed);
         if (DEVIATION.matcher(name).find()) {
             throw new IllegalArgumentException(
@@ -55,7 +55,7 @@ final class HostNames {
     }
 
     /// A domain of the cluster's as the directory has it, in whichever spelling it is typed.
-    static Optional<String> own(ClusterImage image, String typed) {
+    public static Optional<String> own(ClusterImage image, String typed) {
         String name = bare(typed);
         return Stream.of(name, DomainNames.ascii(name).orElse(name), IDN.toUnicode(name))
                 .filter(spelling -> image.directory().domains().containsKey(spelling))
@@ -63,21 +63,21 @@ final class HostNames {
     }
 
     /// The same as DNS has it.
-    static String ownInAscii(ClusterImage image, String typed) {
+    public static String ownInAscii(ClusterImage image, String typed) {
         return ascii(own(image, typed)
                 .orElseThrow(() -> new IllegalArgumentException("the cluster has no mail for " + typed + ", but for "
                         + String.join(", ", image.directory().domains().keySet()))));
     }
 
     /// A domain, `*`, or `*.domain`, which Postfix writes `.domain`.
-    static String pattern(String typed) {
+    public static String pattern(String typed) {
         String name = bare(typed);
         String parent = name.replaceFirst("^\\*?\\.", "");
         return name.equals(Connector.ALL) ? name : (parent.equals(name) ? "" : "*.") + ascii(parent);
     }
 
     /// `host`, `host:587`, `smtps://host`, an address, or Postfix's `[host]:submission`.
-    static Server server(String typed, int usualPort) {
+    public static Server server(String typed, int usualPort) {
         if (typed.contains("@")) {
             throw new IllegalArgumentException(
                     "a log-in does not belong into a host's name: see 'connector add --user'");
@@ -101,19 +101,19 @@ final class HostNames {
     }
 
     /// The value of `outgoing`, with a relay's name as DNS has it. What has no port is left for the cluster to judge.
-    static String relay(String typed) {
+    public static String relay(String typed) {
         return typed.matches(".*:\\w+/?\\s*") ? server(typed, 0).address() : typed;
     }
 
     /// An address, or a network such as `10.1.0.0/16`.
-    static String network(String typed) {
+    public static String network(String typed) {
         String network = typed.strip().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
         var _ = OwnNetwork.isIn(List.of(network), InetAddress.getLoopbackAddress()); // throws if it is none
         return network;
     }
 
     /// The one address that a text is; empty for a name, and for "all of this machine's".
-    static Optional<InetAddress> address(String text) {
+    public static Optional<InetAddress> address(String text) {
         try {
             return Optional.of(InetAddress.ofLiteral(text)).filter(address -> !address.isAnyLocalAddress());
         } catch (IllegalArgumentException _) {

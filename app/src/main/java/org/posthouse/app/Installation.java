@@ -12,7 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 
 /// The folder that a command is about, as far as it says how to reach the cluster: that of a sample cluster, or of one
 /// machine of a real one.
-sealed interface Installation permits ClusterFolder, Machine {
+public sealed interface Installation permits ClusterFolder, Machine {
     /// A front end that is known here.
     ///
     /// @param address on which it listens

@@ -8,13 +8,13 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 
 /// Brings what libraries log by the JDK's own means into the one log, in its format and by its levels.
-final class JavaLogging extends Handler {
+public final class JavaLogging extends Handler {
     private final SimpleFormatter messages = new SimpleFormatter();
 
     private JavaLogging() {}
 
     /// From now on.
-    static void join() {
+    public static void join() {
         LogManager.getLogManager().reset();
         LogManager.getLogManager().getLogger("").addHandler(new JavaLogging());
     }

@@ -21,7 +21,7 @@ import org.posthouse.wire.Pem;
 /// The keys with which secrets in the image are encrypted (AES-256-GCM), in a file of a node's folder: one in base64
 /// on each line. An encrypted secret is `ID:BASE64`, the id being the start of its key's hash; so a damaged line is
 /// just a key that is missing.
-final class Keyring {
+public final class Keyring {
     /// In a node's folder.
     static final String FILE = "secret-keys";
 
@@ -36,7 +36,7 @@ final class Keyring {
     private volatile Map<String, String> keys;
 
     /// What a secret is. It opens as nothing else: no DKIM key can be sent to somebody as a password.
-    enum Purpose {
+    public enum Purpose {
         PASSWORD,
         LDAP,
         DKIM,
@@ -73,7 +73,7 @@ final class Keyring {
     }
 
     /// 256 random bits in base64.
-    static String newKey() {
+    public static String newKey() {
         return Base64.getEncoder().encodeToString(random(KEY_BYTES));
     }
 

@@ -24,12 +24,12 @@ import org.shredzone.acme4j.toolbox.JSON;
 /// - `node.json` and `node/`: the node that runs here,
 /// - `front-end.json` and `front-end/`: the front end that runs here, if one does,
 /// - `operator/`: the command line's certificate and `nodes.json`, where to find the nodes. On the machine on which the
-///   cluster was created, and wherever [Operating] has made it,
+///   cluster was created, and wherever `Operating` has made it,
 /// - `ca/`: the cluster's certificate authority, on the machine on which the cluster was created. With its key machines
 ///   are let in, operators made and certificates renewed: keep a copy away from the nodes.
 ///
 /// @param dir absolute
-record Machine(Path dir) implements Installation {
+public record Machine(Path dir) implements Installation {
     private static final String NODE_FILE = "node.json";
     private static final String FRONT_END_FILE = "front-end.json";
     private static final String NODES_FILE = "operator/nodes.json";
@@ -43,7 +43,7 @@ record Machine(Path dir) implements Installation {
     /// `node.json`.
     ///
     /// @param peers other nodes that are known, as `HOST:PORT` of their links
-    record NodeFile(
+    public record NodeFile(
             UUID cluster,
             String name,
             String address,
@@ -54,7 +54,7 @@ record Machine(Path dir) implements Installation {
     /// `front-end.json`.
     ///
     /// @param ports by the words of [Port], and `http`; 0 to listen for none
-    record FrontEndFile(
+    public record FrontEndFile(
             UUID cluster,
             String name,
             String address,
@@ -64,9 +64,9 @@ record Machine(Path dir) implements Installation {
             SortedMap<String, String> nodes) {}
 
     /// `node/forming`, until the node has formed the cluster.
-    record Forming(FirstPlan plan, long createdMillis) {}
+    public record Forming(FirstPlan plan, long createdMillis) {}
 
-    static boolean holdsOne(Path dir) {
+    public static boolean holdsOne(Path dir) {
         return Files.exists(dir.resolve(NODE_FILE))
                 || Files.exists(dir.resolve(FRONT_END_FILE))
                 || Files.exists(dir.resolve(NODES_FILE));
@@ -74,26 +74,26 @@ record Machine(Path dir) implements Installation {
 
     // ---- the node
 
-    Path nodeFolder() {
+    public Path nodeFolder() {
         return dir.resolve("node");
     }
 
     /// The node that is to run here, if one is.
-    Optional<NodeFile> nodeFile() throws IOException {
+    public Optional<NodeFile> nodeFile() throws IOException {
         return read(NODE_FILE, NodeFile.class);
     }
 
     /// Written last when a node is made or joins: a folder without it holds none.
-    void write(NodeFile file) throws IOException {
+    public void write(NodeFile file) throws IOException {
         write(NODE_FILE, file);
     }
 
     /// Marks the node as one that is to form this cluster.
-    void write(Forming forming) throws IOException {
+    public void write(Forming forming) throws IOException {
         write("node/" + NodeSetup.FORMING, forming);
     }
 
-    NodeSetup node() throws IOException {
+    public NodeSetup node() throws IOException {
         NodeFile file = nodeFile()
                 .orElseThrow(() -> new IOException("no node is to run here: " + dir + " has no " + NODE_FILE
                         + "; let this machine join with 'posthouse node join'"));
@@ -114,21 +114,21 @@ record Machine(Path dir) implements Installation {
 
     // ---- the front end
 
-    Path frontEndFolder() {
+    public Path frontEndFolder() {
         return dir.resolve("front-end");
     }
 
     /// The front end that is to run here, if one is.
-    Optional<FrontEndFile> frontEndFile() throws IOException {
+    public Optional<FrontEndFile> frontEndFile() throws IOException {
         return read(FRONT_END_FILE, FrontEndFile.class);
     }
 
     /// Written last when a front end joins.
-    void write(FrontEndFile file) throws IOException {
+    public void write(FrontEndFile file) throws IOException {
         write(FRONT_END_FILE, file);
     }
 
-    FrontEndSetup frontEnd() throws IOException {
+    public FrontEndSetup frontEnd() throws IOException {
         FrontEndFile file = frontEndFile()
                 .orElseThrow(() -> new IOException("no front end is to run here: " + dir + " has no " + FRONT_END_FILE
                         + "; let one join with 'posthouse front-end join'"));
@@ -154,19 +154,19 @@ record Machine(Path dir) implements Installation {
     // ---- what commands ask
 
     /// Notes where a node is, for the command line.
-    void know(String node, String host, int linkPort) throws IOException {
+    public void know(String node, String host, int linkPort) throws IOException {
         SortedMap<String, String> nodes = known();
         nodes.put(node, host + ":" + linkPort);
         know(nodes);
     }
 
     /// Notes where all nodes are.
-    void know(SortedMap<String, String> nodes) throws IOException {
+    public void know(SortedMap<String, String> nodes) throws IOException {
         write(NODES_FILE, nodes);
     }
 
     /// Where nodes are by all that lies here, as [#known] has it.
-    SortedMap<String, String> mentioned() throws IOException {
+    public SortedMap<String, String> mentioned() throws IOException {
         SortedMap<String, String> nodes = new TreeMap<>();
         frontEndFile().ifPresent(frontEnd -> nodes.putAll(frontEnd.nodes()));
         nodeFile().ifPresent(node -> {
@@ -188,14 +188,14 @@ record Machine(Path dir) implements Installation {
     }
 
     /// Notes that a node has left.
-    void forget(String node) throws IOException {
+    public void forget(String node) throws IOException {
         SortedMap<String, String> nodes = known();
         nodes.remove(node);
         write(NODES_FILE, nodes);
     }
 
     /// The nodes that the command line knows, as `HOST:PORT` of their links.
-    SortedMap<String, String> known() throws IOException {
+    public SortedMap<String, String> known() throws IOException {
         Path file = dir.resolve(NODES_FILE);
         SortedMap<String, String> nodes = new TreeMap<>();
         if (Files.exists(file)) {

@@ -22,7 +22,7 @@ import org.posthouse.support.MailCheck;
 import org.posthouse.support.MailCheck.Topic;
 import org.posthouse.support.Rule.Outcome;
 import org.posthouse.transport.Dialer;
-import org.posthouse.transport.Inspection;
+import org.posthouse.transport.PortInspection;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.WayOut;
 import org.posthouse.wire.Tool;
@@ -106,7 +106,7 @@ record MailChecks(
                 .forEach(domain -> recipients.add("anybody@" + domain));
         try {
             for (String sender : List.of("", "postmaster@" + own)) {
-                Optional<String> taken = Inspection.takenRecipient(port.port(), sender, recipients);
+                Optional<String> taken = PortInspection.takenRecipient(port.port(), sender, recipients);
                 if (taken.isPresent()) {
                     return new MailCheck(
                             Topic.RELAY,

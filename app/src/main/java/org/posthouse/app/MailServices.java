@@ -19,9 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.posthouse.agent.IpAddress;
-import org.posthouse.agent.ServiceContext;
-import org.posthouse.agent.SystemAttendant;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.FirstPlan.PlannedResource;
@@ -39,10 +36,18 @@ import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.Sharing;
+import org.posthouse.link.Link;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.SaslExchange.Mechanisms;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.migration.RemoteLogins;
+import org.posthouse.resources.IpAddress;
+import org.posthouse.resources.ServiceContext;
+import org.posthouse.resources.SystemAttendant;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
@@ -50,31 +55,26 @@ import org.posthouse.smtp.AddressBook;
 import org.posthouse.smtp.DeliverService;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.Outgoing;
-import org.posthouse.smtp.Place;
 import org.posthouse.smtp.Quotas;
-import org.posthouse.smtp.Role;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.smtp.ServerScanner;
 import org.posthouse.smtp.SmtpOptions;
+import org.posthouse.smtp.SmtpRole;
 import org.posthouse.smtp.SmtpServer;
 import org.posthouse.smtp.StoreReception;
 import org.posthouse.smtp.Submitter;
-import org.posthouse.wire.Link;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.SaslExchange.Mechanisms;
-import org.posthouse.wire.ScramSalt;
 import org.posthouse.wire.TlsIdentity;
 import org.shredzone.acme4j.connector.Resource;
 
 /// The mail services of the virtual servers on one node, as resources: `imap` and `smtp`. Listeners are bound when a
 /// resource is opened, whoever owns the virtual server, and hold their clients until it is online here.
-final class MailServices {
+public final class MailServices {
     /// Property of `imap` and `smtp`: listen there, with STARTTLS.
-    static final String PORT = "port";
+    public static final String PORT = "port";
 
     /// Property of `imap`: listen there, in TLS from the first byte.
-    static final String TLS_PORT = "tls-port";
+    public static final String TLS_PORT = "tls-port";
     static final String SHARED_ADMINISTRATORS = "shared-administrators";
 
     /// Property of `imap`: whether the texts of messages are indexed.
@@ -84,21 +84,21 @@ final class MailServices {
     static final String CAPABILITIES = "capabilities";
 
     /// Property of `smtp`: listen there for users' own mail.
-    static final String SUBMISSION_PORT = "submission-port";
+    public static final String SUBMISSION_PORT = "submission-port";
 
     /// Property of `smtp`: how it greets; by the virtual server's name without.
     static final String HOST_NAME = "host-name";
 
     /// Property of `smtp`: whose postmaster is meant by `postmaster` alone.
-    static final String POSTMASTER_DOMAIN = "postmaster-domain";
+    public static final String POSTMASTER_DOMAIN = "postmaster-domain";
 
     /// Property of `smtp`: how long a message whose answer was never heard is known when its client repeats it.
     static final String CLIENT_REPEATS = "client-repeats";
 
     /// Each of these is a port that every node listens on.
-    static final List<String> PORTS = List.of(PORT, TLS_PORT, SUBMISSION_PORT);
+    public static final List<String> PORTS = List.of(PORT, TLS_PORT, SUBMISSION_PORT);
 
-    static final int PORT_MAX = 65_535;
+    public static final int PORT_MAX = 65_535;
     static final String ANY_PORT = "|[1-9]\\d{0,4}";
     private static final String ADDRESSES = "|[^\\s,]+@[^\\s,]+(,[^\\s,]+@[^\\s,]+)*";
     static final String DOMAIN = "|[A-Za-z0-9.-]{1,253}";
@@ -166,7 +166,7 @@ final class MailServices {
     /// @param ports on which it is served by its owner itself, 0 for none; without, by front ends only
     /// @param address properties of its address; empty for none
     /// @param storage of its storage group; empty for replicas
-    static PlannedServer planned(
+    public static PlannedServer planned(
             String name,
             String domain,
             Optional<SampleCluster.ClientPorts> ports,
@@ -486,11 +486,17 @@ final class MailServices {
                     name, context.store(), addresses(), quotas, outgoing, clientRepeats, this::scanner);
             for (int port : ports(context, PORT)) {
                 listen(new Door(
-                        port, false, SmtpServer::farewell, client -> server.serve(client, Role.RECEIVING, reception)));
+                        port,
+                        false,
+                        SmtpServer::farewell,
+                        client -> server.serve(client, SmtpRole.RECEIVING, reception)));
             }
             for (int port : ports(context, SUBMISSION_PORT)) {
                 listen(new Door(
-                        port, false, SmtpServer::farewell, client -> server.serve(client, Role.SUBMISSION, reception)));
+                        port,
+                        false,
+                        SmtpServer::farewell,
+                        client -> server.serve(client, SmtpRole.SUBMISSION, reception)));
             }
         }
 
@@ -510,8 +516,8 @@ final class MailServices {
     AddressBook addresses() {
         return new AddressBook() {
             @Override
-            public Place locate(String recipient) throws IOException {
-                return Place.of(directory.resolve(recipient));
+            public RecipientPlace locate(String recipient) throws IOException {
+                return RecipientPlace.of(directory.resolve(recipient));
             }
 
             @Override

@@ -23,7 +23,7 @@ import org.posthouse.dns.OwnNetwork;
 /// @param ports of the front ends, by service
 /// @param chains the certificates that other servers are shown, each chain with the server's own first
 /// @param clientHost the name for mail programs, if one is set
-record MailSite(
+public record MailSite(
         Map<String, Set<String>> hosts,
         List<Source> sources,
         List<String> smartHosts,
@@ -32,7 +32,7 @@ record MailSite(
         Optional<String> clientHost) {
 
     /// @param host a name for all front ends, in place of those that they greet with
-    static MailSite of(
+    public static MailSite of(
             ClusterImage image,
             StatusReport status,
             String domain,

@@ -3,26 +3,26 @@ package org.posthouse.app;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
-import org.posthouse.agent.ServiceContext;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
 import org.posthouse.directory.LoginGuard;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.migration.ImportAccount;
 import org.posthouse.migration.RemoteLogins;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.session.Login;
 import org.posthouse.session.TicketRule;
-import org.posthouse.wire.ScramSalt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Who is served by IMAP or POP3 of one virtual server on this node, and for how long.
 ///
 /// @param image as this node has it
-record MailboxLogin(
+public record MailboxLogin(
         ServiceContext context,
         Directory directory,
         LoginGuard guard,
@@ -100,7 +100,7 @@ record MailboxLogin(
         return tickets(image.get(), System.currentTimeMillis());
     }
 
-    static TicketRule tickets(ClusterImage image, long now) {
+    public static TicketRule tickets(ClusterImage image, long now) {
         if (image.featureLevel() < Certificates.SIGNED_LEVEL) {
             return TicketRule.GIVE_UNSIGNED;
         }

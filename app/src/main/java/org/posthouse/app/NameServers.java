@@ -10,7 +10,7 @@ import org.posthouse.cluster.MailProperty;
 import org.posthouse.dns.DnsClient;
 
 /// The name servers that a cluster's processes and commands ask: its property `name-servers`.
-final class NameServers {
+public final class NameServers {
     private NameServers() {}
 
     /// The property's value, with what is standard for this cluster filled in.
@@ -25,7 +25,7 @@ final class NameServers {
     }
 
     /// Empty if nobody is asked.
-    static List<InetSocketAddress> of(ClusterImage image, Optional<Path> trial) throws IOException {
+    public static List<InetSocketAddress> of(ClusterImage image, Optional<Path> trial) throws IOException {
         return DnsClient.servers(setting(image, trial));
     }
 }

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.posthouse.agent.ServiceContext;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan.PlannedResource;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.NewsOffer;
 import org.posthouse.cluster.ResourceTypeFacts.Property;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.nntp.Intake;
 import org.posthouse.nntp.NewsServer;
 import org.posthouse.nntp.Overviews;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionService;
 import org.posthouse.session.TicketRule;
-import org.posthouse.wire.ScramSalt;
 
 /// The resource type `news`.
 final class NewsType extends SessionType {

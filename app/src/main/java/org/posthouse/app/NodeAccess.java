@@ -11,16 +11,16 @@ import org.posthouse.admin.Problem;
 import org.posthouse.admin.Sealing;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.directory.Directory;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 /// Wires [Access] and the [Audit] into a node. Call `sign-in-link` answers a full operator with the secret of a link.
 
-final class NodeAccess implements Sealing, LinkService {
-    static final String LINK = "sign-in-link";
+public final class NodeAccess implements Sealing, LinkService {
+    public static final String LINK = "sign-in-link";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAccess.class);
     private static final Duration UPKEEP_EVERY = Duration.ofMinutes(1);

@@ -13,10 +13,10 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.Reply;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
 
 /// A node, as backup and restore use it.
 record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKeys dkim) implements BackupHost {

@@ -12,11 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.agent.FrontEndExit;
-import org.posthouse.agent.IpAddress;
 import org.posthouse.agent.NodeAgent;
+import org.posthouse.certificates.CertificateKeys;
 import org.posthouse.certificates.Distributor;
 import org.posthouse.certificates.DnsHook;
-import org.posthouse.certificates.Keys;
 import org.posthouse.certificates.MailPort;
 import org.posthouse.certificates.PortTable;
 import org.posthouse.certificates.PortWatch;
@@ -31,18 +30,19 @@ import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
+import org.posthouse.resources.IpAddress;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
 import org.posthouse.transport.Dialer;
 import org.posthouse.wire.Balancers;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
 import org.posthouse.wire.TlsIdentity;
 
 /// Wires a node to `certificates`. Its call `certificates` answers with a [CertificateReport] as JSON.
-final class NodeCertificates implements Renewer.Cluster, Distributor.Source, Keys, LinkService {
+final class NodeCertificates implements Renewer.Cluster, Distributor.Source, CertificateKeys, LinkService {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /// After its start a node does not know yet which front ends there are.

@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailProperty;
+import org.posthouse.link.Link;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
-import org.posthouse.wire.Link;
 
 /// Makes a node's [Egress] follow the cluster's image.
 final class NodeEgress {

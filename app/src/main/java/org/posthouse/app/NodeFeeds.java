@@ -10,27 +10,27 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import org.posthouse.agent.ServiceContext;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceTypeFacts.Property;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.dns.DnsClient;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.nntp.FeedStatus;
 import org.posthouse.nntp.Intake;
 import org.posthouse.nntp.NewsSite;
 import org.posthouse.nntp.Peer;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.smtp.AddressBook;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.WayOut;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
 
 /// Gives the news of each virtual server on this node its peers, its way out and its content scanner. Tells operators
 /// how the feeds do: call `feeds` with the field `virtual-server`, answered by a list of [FeedStatus] in JSON.
 /// Without that field it answers with [ClusterImage#names], which the image of an operator lacks.
-final class NodeFeeds implements LinkService {
+public final class NodeFeeds implements LinkService {
     static final String KIND = "feeds";
 
     static final Property CUT_OFF = Property.optional(
@@ -107,14 +107,14 @@ final class NodeFeeds implements LinkService {
     }
 
     /// Asks any node what the virtual servers that were renamed are called, by their storage groups.
-    static Map<String, String> names(Link node) throws IOException {
+    public static Map<String, String> names(Link node) throws IOException {
         return FeedTable.JSON
                 .readerForMapOf(String.class)
                 .readValue(node.call(new Opening(KIND, new TreeMap<>()), new byte[0], DEADLINE));
     }
 
     /// Asks the owner of a virtual server.
-    static List<FeedStatus> status(Link owner, String virtualServer) throws IOException {
+    public static List<FeedStatus> status(Link owner, String virtualServer) throws IOException {
         byte[] answer =
                 owner.call(new Opening(KIND, new TreeMap<>(Map.of(SERVER, virtualServer))), new byte[0], DEADLINE);
         return List.of(FeedTable.JSON.readValue(answer, FeedStatus[].class));

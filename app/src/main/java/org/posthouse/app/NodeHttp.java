@@ -11,12 +11,12 @@ import org.posthouse.admin.AccessGuard;
 import org.posthouse.admin.Api;
 import org.posthouse.admin.ClientSettings;
 import org.posthouse.admin.ClientSetup;
-import org.posthouse.admin.Commands;
 import org.posthouse.admin.Guard;
 import org.posthouse.admin.GuardedOperations;
 import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Tasks;
+import org.posthouse.admin.UncheckedCommands;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.Node;
 import org.posthouse.console.AccessPages;
@@ -24,6 +24,10 @@ import org.posthouse.console.Console;
 import org.posthouse.console.SessionCookie;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.frontend.HttpRelay;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
 import org.posthouse.monitoring.Monitoring;
 import org.posthouse.webmail.AccountApi;
 import org.posthouse.webmail.HtmlRoutes;
@@ -31,10 +35,6 @@ import org.posthouse.webmail.ImageFetcher;
 import org.posthouse.webmail.JmapService;
 import org.posthouse.webmail.MailRoutes;
 import org.posthouse.webmail.WebmailPages;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
 
 /// Wires a node to `admin` and `webmail`: answers the requests that an [HttpRelay] brings. The server is built at
 /// the first one.
@@ -42,13 +42,14 @@ final class NodeHttp implements LinkService {
     private static final Duration QUERY_MAX = Duration.ofSeconds(2);
 
     private final ServingNode node;
-    private final Function<ServingNode, Commands> commands;
+    private final Function<ServingNode, UncheckedCommands> commands;
     private final Monitoring monitoring;
     private final Tasks tasks;
     private final Access access;
     private HttpServer server;
 
-    NodeHttp(ServingNode node, Function<ServingNode, Commands> commands, Access access, Monitoring monitoring) {
+    NodeHttp(
+            ServingNode node, Function<ServingNode, UncheckedCommands> commands, Access access, Monitoring monitoring) {
         this.node = node;
         this.commands = commands;
         this.access = access;

@@ -19,6 +19,10 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.Reply;
 import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.migration.ImportJobs;
 import org.posthouse.migration.ImportJson;
@@ -26,18 +30,14 @@ import org.posthouse.migration.ImportNode;
 import org.posthouse.migration.ImportReport;
 import org.posthouse.migration.RemoteLogins;
 import org.posthouse.session.SessionServer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node's imports from old servers. The call `imports` takes users by their names in the store, and gives their
 /// [ImportReport]s in that order, null for one that is not known. With the field `await`, an image's version, it first
 /// waits a moment for their imports to end.
-final class NodeImports implements ImportNode, LinkService {
-    static final Duration AWAITED = Duration.ofMillis(250);
+public final class NodeImports implements ImportNode, LinkService {
+    public static final Duration AWAITED = Duration.ofMillis(250);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeImports.class);
     private static final String KIND = "imports";
@@ -96,7 +96,7 @@ final class NodeImports implements ImportNode, LinkService {
     }
 
     /// Asks the owner of some users.
-    static ImportReport[] ask(Link owner, List<User> users, OptionalLong await) throws IOException {
+    public static ImportReport[] ask(Link owner, List<User> users, OptionalLong await) throws IOException {
         byte[] request =
                 ImportJson.write(users.stream().map(User::storedAs).toList()).getBytes(UTF_8);
         TreeMap<String, String> fields = new TreeMap<>();

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailProperty;
+import org.posthouse.link.Link;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingPolicy;
 import org.posthouse.smtp.IncomingService;
-import org.posthouse.wire.Link;
 
 /// The cluster as the checks of incoming mail see it on a node.
 final class NodeIncoming implements IncomingChecks.Cluster {

@@ -9,6 +9,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Gatherers;
 import org.posthouse.agent.NodeAgent;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Alert;
 import org.posthouse.monitoring.Channel;
@@ -17,15 +21,11 @@ import org.posthouse.monitoring.Monitoring;
 import org.posthouse.monitoring.Notice;
 import org.posthouse.monitoring.Reading;
 import org.posthouse.monitoring.Receiver;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
 
 /// Wires a node to `monitoring`. The call `monitoring` has the field `do`: `activity`, `alerts`, or `test` (with
 /// `receiver`, `""` for all). Answers are JSON.
-final class NodeMonitoring implements Monitor.Node, LinkService {
-    static final String KIND = "monitoring";
+public final class NodeMonitoring implements Monitor.Node, LinkService {
+    public static final String KIND = "monitoring";
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
@@ -38,10 +38,10 @@ final class NodeMonitoring implements Monitor.Node, LinkService {
     private ObjectNode status;
     private long gathered;
 
-    record Listed(List<Receiver> receivers, List<Alert> alerts) {}
+    public record Listed(List<Receiver> receivers, List<Alert> alerts) {}
 
     /// @param error `""` if the notice was taken
-    record Tested(String receiver, String to, String error) {}
+    public record Tested(String receiver, String to, String error) {}
 
     NodeMonitoring(
             NodeSetup setup,

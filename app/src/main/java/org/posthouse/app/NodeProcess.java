@@ -12,14 +12,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.posthouse.admin.Audit;
-import org.posthouse.admin.Commands;
-import org.posthouse.agent.GenericService;
-import org.posthouse.agent.IpAddress;
+import org.posthouse.admin.UncheckedCommands;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.NodeSettings;
-import org.posthouse.agent.ServiceContext;
-import org.posthouse.agent.SystemAttendant;
-import org.posthouse.agent.Warrant;
+import org.posthouse.agent.OwnershipAuthority;
 import org.posthouse.cluster.AddressingCommand;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
@@ -34,12 +30,22 @@ import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSummaries;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.Renewal;
+import org.posthouse.login.LoginSuccess;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.migration.RemoteLogins;
 import org.posthouse.nntp.NewsServer;
 import org.posthouse.pop3.Pop3Server;
-import org.posthouse.replication.Limits;
+import org.posthouse.replication.RaftLimits;
+import org.posthouse.resources.GenericService;
+import org.posthouse.resources.IpAddress;
+import org.posthouse.resources.ServiceContext;
+import org.posthouse.resources.SystemAttendant;
 import org.posthouse.session.SessionService;
 import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.DeliverService;
@@ -55,18 +61,12 @@ import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.LoginSuccess;
-import org.posthouse.wire.PeerIdentity;
-import org.posthouse.wire.Renewal;
 import org.posthouse.wire.TlsIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A process that is a node: the agent, and the mail services that it brings online.
-final class NodeProcess {
+public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final Duration NEWEST_IMAGE_WITHIN = Duration.ofSeconds(5);
     private static final int EXIT_HALTED = 75;
@@ -80,7 +80,7 @@ final class NodeProcess {
 
     private final NodeSetup setup;
     private final Optional<Outside> outside;
-    private final Function<ServingNode, Commands> commands;
+    private final Function<ServingNode, UncheckedCommands> commands;
     private final CompletableFuture<NodeAgent> agent = new CompletableFuture<>();
     private final CompletableFuture<TransportType> transports = new CompletableFuture<>();
     private final Outgoing outgoing = new VacationReplies(
@@ -95,11 +95,11 @@ final class NodeProcess {
 
     /// What differs under a third-party cluster service.
     ///
-    /// @param warrant its word, as far as this process hears it
+    /// @param ownershipAuthority its word, as far as this process hears it
     /// @param listen address on which mail clients are listened for
-    record Outside(Warrant warrant, String listen) {}
+    public record Outside(OwnershipAuthority ownershipAuthority, String listen) {}
 
-    private NodeProcess(NodeSetup setup, Optional<Outside> outside, Function<ServingNode, Commands> commands) {
+    private NodeProcess(NodeSetup setup, Optional<Outside> outside, Function<ServingNode, UncheckedCommands> commands) {
         this.setup = setup;
         this.commands = commands;
         this.trace = new TraceService(setup.folder());
@@ -109,7 +109,7 @@ final class NodeProcess {
     /// Runs until the process is told to end.
     ///
     /// @param commands what the API and the console can have it do
-    static void run(NodeSetup setup, Function<ServingNode, Commands> commands)
+    public static void run(NodeSetup setup, Function<ServingNode, UncheckedCommands> commands)
             throws IOException, InterruptedException {
         awaitEnd(setup, new NodeProcess(setup, Optional.empty(), commands).startAsProcess(), () -> {});
     }
@@ -117,9 +117,9 @@ final class NodeProcess {
     /// The same, started by a third-party cluster service.
     ///
     /// @param begun called with the node; what it returns is called when the node has ended
-    static void run(
+    public static void run(
             NodeSetup setup,
-            Function<ServingNode, Commands> commands,
+            Function<ServingNode, UncheckedCommands> commands,
             Outside outside,
             Function<NodeAgent, Runnable> begun)
             throws IOException, InterruptedException {
@@ -143,7 +143,8 @@ final class NodeProcess {
     }
 
     /// Starts the node in this process.
-    static NodeAgent start(NodeSetup setup, Function<ServingNode, Commands> commands) throws IOException {
+    public static NodeAgent start(NodeSetup setup, Function<ServingNode, UncheckedCommands> commands)
+            throws IOException {
         return new NodeProcess(setup, Optional.empty(), commands).start();
     }
 
@@ -433,13 +434,13 @@ final class NodeProcess {
                 limits(),
                 storeSettings(),
                 NodeProcess::halt,
-                outside.map(Outside::warrant));
+                outside.map(Outside::ownershipAuthority));
     }
 
-    private static Limits limits() throws IOException {
+    private static RaftLimits limits() throws IOException {
         String range = System.getenv(ELECTION_MILLIS);
         if (range == null) {
-            return Limits.DEFAULTS;
+            return RaftLimits.DEFAULTS;
         }
         if (!range.matches("\\d{2,5}-\\d{2,5}")) {
             throw new IOException(ELECTION_MILLIS + " is to be as 300-600 (shortest and longest), not '" + range + "'");
@@ -450,7 +451,7 @@ final class NodeProcess {
         if (shortest.compareTo(longest) >= 0) {
             throw new IOException(ELECTION_MILLIS + " has the shortest first, not '" + range + "'");
         }
-        return Limits.DEFAULTS.withElection(shortest, longest);
+        return RaftLimits.DEFAULTS.withElection(shortest, longest);
     }
 
     private static StoreSettings storeSettings() {
@@ -497,7 +498,7 @@ final class NodeProcess {
     }
 
     /// Ends the process at once, shutdown hooks and all left out: what hangs would hang them too.
-    static void halt(String reason) {
+    public static void halt(String reason) {
         LOG.error("Halting this process: {}", reason);
         Runtime.getRuntime().halt(EXIT_HALTED);
     }

@@ -28,18 +28,18 @@ import org.posthouse.directory.OidcTokens;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderCluster;
 import org.posthouse.directory.TokenVerifier;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node's dealings with the identity providers: log-ins, the coordinator's regular syncs, and operators' calls.
-final class NodeProviders implements ProviderCluster, LinkService {
-    static final String KIND = "providers";
+public final class NodeProviders implements ProviderCluster, LinkService {
+    public static final String KIND = "providers";
     private static final Logger LOG = LoggerFactory.getLogger(NodeProviders.class);
-    static final JsonMapper JSON =
+    public static final JsonMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
 
     /// Two silent servers leave time for the cache within a front end's patience.
@@ -57,10 +57,10 @@ final class NodeProviders implements ProviderCluster, LinkService {
     private final OidcTokens tokens;
 
     /// Settings to try, or with neither a sync.
-    record Question(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, Set<LdapSync.Flag> flags) {}
+    public record Question(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, Set<LdapSync.Flag> flags) {}
 
     /// @param failure the provider's, so that no other node is asked; `""` for none
-    record Answer(Optional<LdapSync.Report> report, List<OidcProvider.Key> keys, String failure) {}
+    public record Answer(Optional<LdapSync.Report> report, List<OidcProvider.Key> keys, String failure) {}
 
     private interface Job {
         void run() throws IOException;

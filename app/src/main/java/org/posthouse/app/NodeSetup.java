@@ -18,7 +18,7 @@ import org.posthouse.cluster.ClusterImage;
 /// @param planned the cluster's first image while the node is to form it: never for one that joined or was rebuilt
 /// @param loginInClear whether passwords may be sent without TLS
 /// @param trial of a sample cluster: the file that says where its mail may leave to; nowhere without it
-record NodeSetup(
+public record NodeSetup(
         UUID clusterId,
         String name,
         Path folder,
@@ -31,7 +31,7 @@ record NodeSetup(
         boolean loginInClear,
         Optional<Path> trial) {
     /// Marks, in a node's folder, that it is to form its groups when it starts.
-    static final String FORMING = "forming";
+    public static final String FORMING = "forming";
 
     /// A node that is no trial.
     NodeSetup(
@@ -60,12 +60,12 @@ record NodeSetup(
     }
 
     /// Certificates.
-    Path tls() {
+    public Path tls() {
         return folder.resolve("tls");
     }
 
     /// The node has formed its groups: never again.
-    void formed() throws IOException {
+    public void formed() throws IOException {
         Files.deleteIfExists(folder.resolve(FORMING));
     }
 }

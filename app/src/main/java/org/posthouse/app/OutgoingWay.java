@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// How mail leaves from this node at present: as the cluster's properties say. A sample cluster's does not,
 /// unless `up` was told where to: that is written in a file of its folder, so that no property and no upgrade can
 /// change it.
-final class OutgoingWay implements Supplier<WayOut> {
+public final class OutgoingWay implements Supplier<WayOut> {
     /// In a node's folder: a user and a password for the relay, each on a line. Not in the image, which is told
     /// to all nodes and kept in their logs.
     static final String LOGIN = "relay-login";
@@ -38,7 +38,7 @@ final class OutgoingWay implements Supplier<WayOut> {
     /// Notes where mail of a sample cluster goes from now on; empty for nowhere.
     ///
     /// @throws IllegalArgumentException if it is neither `direct` nor a relay
-    static void write(Path file, Optional<String> to) throws IOException {
+    public static void write(Path file, Optional<String> to) throws IOException {
         if (to.isEmpty()) {
             Files.deleteIfExists(file);
         } else {

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.FirstPlan.PlannedNode;
+import org.posthouse.link.Authority;
 import org.posthouse.replication.Durable;
 import org.posthouse.replication.SharedFolder;
-import org.posthouse.wire.Authority;
 import org.posthouse.wire.BootClock;
 import org.posthouse.wire.TlsIdentity;
 
@@ -30,7 +30,7 @@ import org.posthouse.wire.TlsIdentity;
 ///   stays here: the node's own certificate is made anew at each start.
 ///
 /// @param dir absolute
-record OutsideServer(Path dir) {
+public record OutsideServer(Path dir) {
     private static final String FILE = "server.json";
     private static final String HOST = "127.0.0.1";
     private static final ObjectMapper JSON =
@@ -39,14 +39,14 @@ record OutsideServer(Path dir) {
     /// `server.json`.
     ///
     /// @param name of the virtual server, and of the node: on every machine the same member is found
-    record Settings(UUID cluster, String name, int replicationPort, int linkPort) {}
+    public record Settings(UUID cluster, String name, int replicationPort, int linkPort) {}
 
     /// Makes one; nothing is started.
     ///
     /// @param hostName under which clients know it
     /// @throws IOException if the folder is not empty or cannot be used
     /// @throws IllegalArgumentException if the names make no plan
-    void create(Settings settings, FirstPlan.PlannedServer server, List<String> domains, String hostName)
+    public void create(Settings settings, FirstPlan.PlannedServer server, List<String> domains, String hostName)
             throws IOException {
         FirstPlan plan = new FirstPlan(
                 settings.cluster().toString(),
@@ -73,14 +73,14 @@ record OutsideServer(Path dir) {
     }
 
     /// Whether there is one in the folder.
-    boolean exists() {
+    public boolean exists() {
         return Files.exists(dir.resolve(FILE));
     }
 
     /// What it was made with.
     ///
     /// @throws IOException if there is none here
-    Settings settings() throws IOException {
+    public Settings settings() throws IOException {
         Path file = dir.resolve(FILE);
         if (!exists()) {
             throw new IOException("there is no virtual server for a cluster service to start in " + dir + " (" + FILE
@@ -90,7 +90,7 @@ record OutsideServer(Path dir) {
     }
 
     /// The kind of file system that it is on, as the kernel has it.
-    String fileSystem() throws IOException {
+    public String fileSystem() throws IOException {
         return Files.getFileStore(dir).type();
     }
 
@@ -98,7 +98,7 @@ record OutsideServer(Path dir) {
     ///
     /// @param holder who takes it, for messages
     /// @param lost told once, by another thread, when another start has taken it over, and why
-    SharedFolder takeOver(String holder, Consumer<String> lost) throws IOException {
+    public SharedFolder takeOver(String holder, Consumer<String> lost) throws IOException {
         OwnFolder.close(dir);
         return take(settings(), holder, false, lost);
     }
@@ -118,7 +118,7 @@ record OutsideServer(Path dir) {
     }
 
     /// What the process is told that runs in a folder just taken over.
-    NodeSetup node(SharedFolder taken) throws IOException {
+    public NodeSetup node(SharedFolder taken) throws IOException {
         Settings settings = settings();
         NodeSetup setup = new NodeSetup(
                 settings.cluster(),

@@ -13,14 +13,14 @@ import org.slf4j.LoggerFactory;
 
 /// The folder in which everything of a machine, a sample cluster or a virtual server of its own lies. Its owner alone
 /// gets into it, so that other accounts read no mail and no password hash below it, whatever the files there permit.
-final class OwnFolder {
+public final class OwnFolder {
     private static final Logger LOG = LoggerFactory.getLogger(OwnFolder.class);
     private static final Set<PosixFilePermission> OWNERS = PosixFilePermissions.fromString("rwx------");
 
     private OwnFolder() {}
 
     /// Makes the folder if it is not there, and closes it if it is: before anything is written into it.
-    static void make(Path dir) throws IOException {
+    public static void make(Path dir) throws IOException {
         // Those above it are not ours alone.
         Files.createDirectories(dir.toAbsolutePath().getParent());
         try {

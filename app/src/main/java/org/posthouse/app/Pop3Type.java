@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.posthouse.agent.ServiceContext;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan.PlannedResource;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
@@ -14,10 +13,11 @@ import org.posthouse.cluster.Pop3Offer;
 import org.posthouse.cluster.ResourceTypeFacts.Property;
 import org.posthouse.pop3.Pop3Policy;
 import org.posthouse.pop3.Pop3Server;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.session.SessionService;
 
 /// The resource type `pop3`.
-final class Pop3Type extends SessionType {
+public final class Pop3Type extends SessionType {
     private static final String DOWNGRADE = "downgrade";
     private static final List<Property> PROPERTIES = List.of(
             Property.optional(
@@ -48,7 +48,7 @@ final class Pop3Type extends SessionType {
     }
 
     /// A new virtual server, with POP3 if the cluster's setting says so.
-    static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
+    public static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
         List<PlannedResource> resources = new ArrayList<>(server.resources());
         if (image.settings().value(MailProperty.POP3).equals("on")) {
             resources.add(new PlannedResource("pop3", Pop3Offer.TYPE, new TreeMap<>(), List.of("attendant")));

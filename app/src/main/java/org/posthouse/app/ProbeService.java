@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.MailCheck.Topic;
 import org.posthouse.transport.Dialer;
-import org.posthouse.transport.Inspection;
+import org.posthouse.transport.PortInspection;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.WayOut;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
 import org.posthouse.wire.Tool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /// Call `probe` with the field `do`: `connector` (fields `name` and `domain`), or `certificates`. Answers are JSON.
 ///
 /// @param listen the address on which this node's virtual servers listen
-record ProbeService(NodeSetup setup, NodeAgent agent, String listen, OutgoingWay way, Dialer dialer)
+public record ProbeService(NodeSetup setup, NodeAgent agent, String listen, OutgoingWay way, Dialer dialer)
         implements LinkService {
     private static final String KIND = "probe";
     private static final Logger LOG = LoggerFactory.getLogger(ProbeService.class);
@@ -101,7 +101,7 @@ record ProbeService(NodeSetup setup, NodeAgent agent, String listen, OutgoingWay
         List<byte[]> chains = new ArrayList<>();
         for (SmtpPort port : SmtpPort.all(agent, listen)) {
             try {
-                List<X509Certificate> chain = port.receiving() ? Inspection.certificates(port.port()) : List.of();
+                List<X509Certificate> chain = port.receiving() ? PortInspection.certificates(port.port()) : List.of();
                 if (!chain.isEmpty()) {
                     chains.add(CertificateFactory.getInstance("X.509")
                             .generateCertPath(chain)
@@ -115,12 +115,12 @@ record ProbeService(NodeSetup setup, NodeAgent agent, String listen, OutgoingWay
     }
 
     /// Has a node go the way of a connector to a domain.
-    static List<Probe.Step> test(Link node, String connector, String domain) throws IOException {
+    public static List<Probe.Step> test(Link node, String connector, String domain) throws IOException {
         return List.of(ask(node, Map.of("do", "connector", "name", connector, "domain", domain), Probe.Step[].class));
     }
 
     /// The certificates that other servers are shown, as a node finds them.
-    static List<List<X509Certificate>> chains(Link node) throws IOException {
+    public static List<List<X509Certificate>> chains(Link node) throws IOException {
         List<List<X509Certificate>> chains = new ArrayList<>();
         try {
             for (byte[] chain : ask(node, Map.of("do", "certificates"), byte[][].class)) {

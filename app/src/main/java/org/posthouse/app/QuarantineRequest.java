@@ -1,16 +1,16 @@
 package org.posthouse.app;
 
 import java.util.List;
-import org.posthouse.quarantine.Filter;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.quarantine.QuarantineControl;
+import org.posthouse.quarantine.QuarantineFilter;
 import org.posthouse.quarantine.QuarantineReport;
 import org.posthouse.quarantine.Recall;
 import org.posthouse.quarantine.StoreScans;
 
 /// What can be asked of the quarantine of a virtual server, and by whom; `R` is the answer. The names of the records
 /// and of their fields go over links, and must stay.
-sealed interface QuarantineRequest<R> {
+public sealed interface QuarantineRequest<R> {
     /// @param by who asks
     R on(QuarantineControl control, String by);
 
@@ -19,21 +19,21 @@ sealed interface QuarantineRequest<R> {
         return false;
     }
 
-    record Messages(Filter which, boolean released, int max) implements QuarantineRequest<Listed[]> {
+    record Messages(QuarantineFilter which, boolean released, int max) implements QuarantineRequest<Listed[]> {
         @Override
         public Listed[] on(QuarantineControl control, String by) {
             return control.list(which, released, max).toArray(Listed[]::new);
         }
     }
 
-    record Incidents(Filter which, int max) implements QuarantineRequest<Listed[]> {
+    record Incidents(QuarantineFilter which, int max) implements QuarantineRequest<Listed[]> {
         @Override
         public Listed[] on(QuarantineControl control, String by) {
             return control.incidents(which, max).toArray(Listed[]::new);
         }
     }
 
-    record Report(Filter which) implements QuarantineRequest<QuarantineReport> {
+    record Report(QuarantineFilter which) implements QuarantineRequest<QuarantineReport> {
         @Override
         public QuarantineReport on(QuarantineControl control, String by) {
             return control.report(which);
@@ -52,7 +52,8 @@ sealed interface QuarantineRequest<R> {
         }
     }
 
-    record Release(Filter which, String to, boolean force) implements QuarantineRequest<QuarantineControl.Changed> {
+    record Release(QuarantineFilter which, String to, boolean force)
+            implements QuarantineRequest<QuarantineControl.Changed> {
         @Override
         public QuarantineControl.Changed on(QuarantineControl control, String by) {
             return control.release(which, to, force, by);
@@ -64,7 +65,7 @@ sealed interface QuarantineRequest<R> {
         }
     }
 
-    record Delete(Filter which) implements QuarantineRequest<QuarantineControl.Changed> {
+    record Delete(QuarantineFilter which) implements QuarantineRequest<QuarantineControl.Changed> {
         @Override
         public QuarantineControl.Changed on(QuarantineControl control, String by) {
             return control.delete(which, by);
@@ -72,7 +73,7 @@ sealed interface QuarantineRequest<R> {
     }
 
     /// @param id `""` for a preview
-    record TakeBack(Filter which, String id) implements QuarantineRequest<Recall.Result> {
+    record TakeBack(QuarantineFilter which, String id) implements QuarantineRequest<Recall.Result> {
         @Override
         public Recall.Result on(QuarantineControl control, String by) {
             return id.isEmpty()

@@ -9,15 +9,15 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// Carries a [QuarantineRequest] to the owner of a virtual server: stream `quarantine`, JSON both ways.
-record QuarantineService(Quarantines quarantines) implements LinkService {
+public record QuarantineService(Quarantines quarantines) implements LinkService {
     static final String KIND = "quarantine";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -30,7 +30,7 @@ record QuarantineService(Quarantines quarantines) implements LinkService {
     /// @param by for whom a node asks; of other peers their own name is recorded
     /// @throws IllegalArgumentException if it is refused
     /// @throws IOException if it may be tried again, perhaps at another owner
-    static <R> R ask(
+    public static <R> R ask(
             Link owner, String by, String virtualServer, QuarantineRequest<R> request, Class<R> type, Duration within)
             throws IOException {
         Map<String, String> fields = Map.of(

@@ -21,7 +21,7 @@ import org.posthouse.quarantine.NoticeTexts;
 import org.posthouse.quarantine.QuarantineSettings;
 import org.posthouse.quarantine.Site;
 import org.posthouse.smtp.AddressBook;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 
 /// The cluster as the quarantine of a virtual server sees it.
 ///
@@ -61,8 +61,8 @@ record QuarantineSite(String virtualServer, Supplier<ClusterImage> image, Addres
     @Override
     public List<String> locate(String address) {
         try {
-            Place place = addresses.locate(address);
-            return place instanceof Place.Outside ? List.of(address) : place.everybody();
+            RecipientPlace place = addresses.locate(address);
+            return place instanceof RecipientPlace.Outside ? List.of(address) : place.everybody();
         } catch (IOException e) {
             throw new StoreException(StoreException.Kind.OVERLOADED, "the directory does not answer now", e);
         }

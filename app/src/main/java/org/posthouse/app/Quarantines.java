@@ -18,6 +18,8 @@ import org.posthouse.cluster.MailProperty;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.directory.ReleaseAddress;
 import org.posthouse.folders.Reminders;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -32,8 +34,6 @@ import org.posthouse.quarantine.Tracer;
 import org.posthouse.smtp.AddressBook;
 import org.posthouse.smtp.Trace;
 import org.posthouse.transport.DigestReplies;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.transport.QueueView;
 import org.posthouse.transport.QueueView.Filter;
 import org.posthouse.transport.QueueView.Order;
 import org.posthouse.transport.Transport;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
 
 /// The transport queues of the virtual servers that a node owns, for operators: call `queue`. Its fields are
 /// those of [Filter] that are set, and either `max`, for what waits, or `order`.
-final class QueueService implements LinkService {
-    static final String KIND = "queue";
+public final class QueueService implements LinkService {
+    public static final String KIND = "queue";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String MAX = "max";
@@ -32,7 +32,7 @@ final class QueueService implements LinkService {
     ///
     /// @param messages that wait; empty for an order
     /// @param count how many an order concerned
-    record Said(List<QueueView.Message> messages, int count) {}
+    public record Said(List<QueueView.Message> messages, int count) {}
 
     /// @param transports of this node, owner or not
     QueueService(Supplier<List<Transport>> transports) {
@@ -40,12 +40,12 @@ final class QueueService implements LinkService {
     }
 
     /// Asks a node what waits there.
-    static Opening list(Filter filter, int max) {
+    public static Opening list(Filter filter, int max) {
         return opening(filter, MAX, Integer.toString(max));
     }
 
     /// Gives a node an order.
-    static Opening order(Filter filter, Order order) {
+    public static Opening order(Filter filter, Order order) {
         return opening(filter, ORDER, order.name());
     }
 
@@ -58,7 +58,7 @@ final class QueueService implements LinkService {
         return new Opening(KIND, fields);
     }
 
-    static Said read(byte[] answer) throws IOException {
+    public static Said read(byte[] answer) throws IOException {
         return JSON.readValue(answer, Said.class);
     }
 

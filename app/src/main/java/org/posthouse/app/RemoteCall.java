@@ -17,25 +17,25 @@ import org.posthouse.cluster.RestrictedRole;
 ///
 /// @param password the answer if the command asks for one
 /// @param reported the version of the image up to which events have been told
-record RemoteCall(
+public record RemoteCall(
         ServingNode node,
         Caller caller,
         Operation operation,
         Optional<String> password,
         Consumer<String> progress,
         AtomicLong reported) {
-    static final ScopedValue<RemoteCall> CURRENT = ScopedValue.newInstance();
+    public static final ScopedValue<RemoteCall> CURRENT = ScopedValue.newInstance();
 
     /// Properties of scan engines that can hold a path.
     private static final List<String> PATHS = List.of("address", "signature-folder");
 
     /// Empty on the command line.
-    static Optional<RemoteCall> current() {
+    public static Optional<RemoteCall> current() {
         return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
     /// Tells what has happened in the cluster meanwhile, as progress.
-    void reportEvents() {
+    public void reportEvents() {
         ClusterImage image = node.image();
         long before = reported.getAndSet(image.version());
         if (caller.may(Permission.VIEW_CLUSTER)) {
@@ -46,7 +46,7 @@ record RemoteCall(
     }
 
     /// Called before the command is submitted. Front ends see every token, so none may lead to a node's machine.
-    void require(Command command) throws IOException {
+    public void require(Command command) throws IOException {
         if (!operation.changes()) {
             throw new DeniedException("'" + operation.name() + "' may not change the cluster");
         }

@@ -19,11 +19,11 @@ import org.posthouse.support.Report;
 
 /// The reports that an operator has had made, as JSON files in `operator/reports/` of the folder, the newest
 /// [#KEPT_MAX].
-final class Reports {
-    static final int KEPT_MAX = 400;
+public final class Reports {
+    public static final int KEPT_MAX = 400;
 
     /// For reports, records and cases: a later release's fields are passed over.
-    static final JsonMapper JSON = JsonMapper.builder()
+    public static final JsonMapper JSON = JsonMapper.builder()
             .addModule(new Jdk8Module())
             .enable(SerializationFeature.INDENT_OUTPUT)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -36,19 +36,19 @@ final class Reports {
 
     private final Path folder;
 
-    Reports(Path installation) {
+    public Reports(Path installation) {
         this.folder = installation.resolve("operator/reports");
     }
 
     /// A moment, for people here.
-    static String shown(long at) {
+    public static String shown(long at) {
         return SHOWN.format(Instant.ofEpochMilli(at));
     }
 
     /// Keeps a report, and drops the oldest beyond those that are kept.
     ///
     /// @return its name
-    String keep(Report report) throws IOException {
+    public String keep(Report report) throws IOException {
         Files.createDirectories(folder);
         String name = NAME.format(Instant.ofEpochMilli(report.at()));
         Path draft = folder.resolve(name + ".draft");
@@ -62,7 +62,7 @@ final class Reports {
     }
 
     /// The names of all that are kept, oldest first: when they were made, UTC.
-    List<String> names() throws IOException {
+    public List<String> names() throws IOException {
         List<String> names = new ArrayList<>();
         if (Files.isDirectory(folder)) {
             try (Stream<Path> files = Files.list(folder)) {
@@ -78,7 +78,7 @@ final class Reports {
     /// A report by its name, or by the path of its file.
     ///
     /// @throws IOException if there is none, naming those that there are
-    Report read(String name) throws IOException {
+    public Report read(String name) throws IOException {
         Path kept = folder.resolve(name + ".json");
         Path file = Files.exists(kept) ? kept : Path.of(name);
         if (!Files.isRegularFile(file)) {

@@ -42,10 +42,10 @@ public record SampleCluster(
         int users,
         List<String> evicted,
         int witnesses) {
-    static final String DOMAIN = "example.org";
-    static final String PASSWORD = "secret";
-    static final String FILE = "cluster.json";
-    static final int NODES_MAX = 40;
+    public static final String DOMAIN = "example.org";
+    public static final String PASSWORD = "secret";
+    public static final String FILE = "cluster.json";
+    public static final int NODES_MAX = 40;
     static final int VIRTUAL_SERVERS_MAX = 40;
 
     private static final int NODE_ADDRESSES = 10;
@@ -59,7 +59,7 @@ public record SampleCluster(
 
     /// Ports on which clients are served; 0 for none.
     public record ClientPorts(int smtp, int submission, int imap, int imaps) {
-        static final ClientPorts NONE = new ClientPorts(0, 0, 0, 0);
+        public static final ClientPorts NONE = new ClientPorts(0, 0, 0, 0);
 
         private boolean free(Set<Integer> taken) {
             return imaps <= PORT_MAX
@@ -106,29 +106,29 @@ public record SampleCluster(
     }
 
     /// Writes `DIR/cluster.json`, the last step of making a cluster: a folder without it holds none.
-    void save(Path dir) throws IOException {
+    public void save(Path dir) throws IOException {
         Durable.write(dir.resolve(FILE), JSON.writeValueAsBytes(this));
     }
 
     /// `n1`, `n2`, ..., and `w1`, if there is a witness, but for those evicted.
-    List<String> nodeNames() {
+    public List<String> nodeNames() {
         return Stream.concat(names("n", nodes).stream(), names("w", witnesses).stream())
                 .filter(node -> !evicted.contains(node))
                 .toList();
     }
 
     /// The name that the next node to be added gets: no name is given twice.
-    String nextNode() {
+    public String nextNode() {
         return "n" + (nodes + 1);
     }
 
     /// The name that the next witness gets.
-    String nextWitness() {
+    public String nextWitness() {
         return "w" + (witnesses + 1);
     }
 
     /// Whether a node is a witness.
-    static boolean witness(String node) {
+    public static boolean witness(String node) {
         return node.startsWith("w");
     }
 
@@ -153,7 +153,7 @@ public record SampleCluster(
     }
 
     /// The same under another id with one node only, which has survived the others.
-    SampleCluster recovered(UUID successor, String survivor) {
+    public SampleCluster recovered(UUID successor, String survivor) {
         List<String> out = new ArrayList<>(evicted);
         nodeNames().stream().filter(node -> !node.equals(survivor)).forEach(out::add);
         return new SampleCluster(
@@ -161,62 +161,62 @@ public record SampleCluster(
     }
 
     /// `vs1`, `vs2`, ...
-    List<String> virtualServerNames() {
+    public List<String> virtualServerNames() {
         return names("vs", virtualServers);
     }
 
     /// `f1`, `f2`, ...
-    List<String> frontEndNames() {
+    public List<String> frontEndNames() {
         return names("f", frontEnds).stream()
                 .filter(frontEnd -> !evicted.contains(frontEnd))
                 .toList();
     }
 
     /// `user1@example.org`, ...
-    List<String> userNames() {
+    public List<String> userNames() {
         return IntStream.rangeClosed(1, users)
                 .mapToObj(i -> "user" + i + "@" + DOMAIN)
                 .toList();
     }
 
     /// The address on which a node binds.
-    String nodeAddress(String node) {
+    public String nodeAddress(String node) {
         return "127.0.0." + ((witness(node) ? WITNESS_ADDRESSES : NODE_ADDRESSES) + number(node));
     }
 
     /// A node's port for replication.
-    int raftPort() {
+    public int raftPort() {
         return basePort + RAFT;
     }
 
     /// A node's port for links.
-    int linkPort() {
+    public int linkPort() {
         return basePort + LINK;
     }
 
     /// Ports of a virtual server, the same on every node, or of a front end.
-    ClientPorts ports(String virtualServerOrFrontEnd) {
+    public ClientPorts ports(String virtualServerOrFrontEnd) {
         int first = basePort + (number(virtualServerOrFrontEnd) - 1) * PORTS_EACH;
         return new ClientPorts(first + 25, first + 587, first + 143, first + 993);
     }
 
     /// Where a front end takes users' mail in TLS from the first byte.
-    int submissionsPort(String frontEnd) {
+    public int submissionsPort(String frontEnd) {
         return ports(frontEnd).smtp() - 25 + 465;
     }
 
     /// Where a front end offers the console and the API.
-    int httpsPort(String frontEnd) {
+    public int httpsPort(String frontEnd) {
         return ports(frontEnd).smtp() - 25 + 443;
     }
 
     /// Where a front end offers POP3, once a virtual server has it.
-    int pop3Port(String frontEnd, boolean tls) {
+    public int pop3Port(String frontEnd, boolean tls) {
         return ports(frontEnd).smtp() - 25 + (tls ? 995 : 110);
     }
 
     /// Where a front end or a virtual server offers news.
-    int newsPort(String virtualServerOrFrontEnd, boolean tls) {
+    public int newsPort(String virtualServerOrFrontEnd, boolean tls) {
         return ports(virtualServerOrFrontEnd).smtp() - 25 + (tls ? 563 : 119);
     }
 
@@ -224,7 +224,7 @@ public record SampleCluster(
     /// first that are.
     ///
     /// @throws IOException if there are none
-    ClientPorts freePorts(String virtualServer, Set<Integer> taken) throws IOException {
+    public ClientPorts freePorts(String virtualServer, Set<Integer> taken) throws IOException {
         List<String> names = new ArrayList<>(names("vs", VIRTUAL_SERVERS_MAX));
         if (names.remove(virtualServer)) {
             names.addFirst(virtualServer);
@@ -238,7 +238,7 @@ public record SampleCluster(
     }
 
     /// The cluster as its nodes form it, the same on each.
-    FirstPlan plan() {
+    public FirstPlan plan() {
         return new FirstPlan(
                 id.toString(),
                 name,
@@ -256,7 +256,7 @@ public record SampleCluster(
     }
 
     /// Whether more virtual servers were asked for than `one-per-node` could keep when a node is lost.
-    boolean stacked() {
+    public boolean stacked() {
         return virtualServers > Math.max(1, nodes - 1);
     }
 

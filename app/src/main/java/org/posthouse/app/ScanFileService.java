@@ -8,6 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.quarantine.Incident;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Opinion;
@@ -17,31 +21,28 @@ import org.posthouse.smtp.DeliverService;
 import org.posthouse.smtp.ScanPolicies;
 import org.posthouse.smtp.ServerScanner;
 import org.posthouse.smtp.Spool;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// Has a virtual server's engines scan a message for an operator. Nothing is delivered, and no incident recorded.
 ///
 /// Stream `scan-file`: the message, as long as the field `length` says; back comes a [Result] in JSON.
 ///
 /// @param served by virtual server
-record ScanFileService(Function<String, Optional<DeliverService.Served>> served) implements LinkService {
+public record ScanFileService(Function<String, Optional<DeliverService.Served>> served) implements LinkService {
     static final String KIND = "scan-file";
 
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final int BLOCK_BYTES = 32 << 10;
 
     /// @param clean whether all was scanned and nothing found
-    record Result(boolean clean, String action, String reason, List<EngineResult> engines) {}
+    public record Result(boolean clean, String action, String reason, List<EngineResult> engines) {}
 
-    record EngineResult(String name, String signatures, List<Item> found, List<Item> unscanned) {}
+    public record EngineResult(String name, String signatures, List<Item> found, List<Item> unscanned) {}
 
-    record Item(String kind, String detail) {}
+    public record Item(String kind, String detail) {}
 
     /// @param recipient whose rules apply; `""` for nobody in particular
-    static Result ask(Link owner, String virtualServer, Incident.Source direction, String recipient, byte[] message)
+    public static Result ask(
+            Link owner, String virtualServer, Incident.Source direction, String recipient, byte[] message)
             throws IOException {
         Map<String, String> fields = Map.of(
                 "virtual-server",

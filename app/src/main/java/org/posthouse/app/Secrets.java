@@ -15,10 +15,10 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Connector;
 import org.posthouse.cluster.MailFlow;
 import org.posthouse.cluster.MailFlowCommand;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Call `secrets` with the field `do`: `seal` (field `purpose`, the secret as request), and for nodes alone `keep`
 /// (keys as request) and `keys`. No call decrypts.
-final class Secrets implements LinkService {
-    static final String KIND = "secrets";
+public final class Secrets implements LinkService {
+    public static final String KIND = "secrets";
 
     private static final Logger LOG = LoggerFactory.getLogger(Secrets.class);
     private static final Duration NODE_DEADLINE = Duration.ofSeconds(3);
@@ -131,7 +131,7 @@ final class Secrets implements LinkService {
     }
 
     /// Has a node encrypt a secret.
-    static String seal(Link node, Purpose purpose, String secret) throws IOException {
+    public static String seal(Link node, Purpose purpose, String secret) throws IOException {
         return ask(node, Map.of("do", "seal", "purpose", purpose.name()), secret, SEAL_DEADLINE);
     }
 

@@ -11,7 +11,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 
 /// From where other mail servers see this cluster's mail come: what SPF and reverse DNS have to name.
-final class SendingAddresses {
+public final class SendingAddresses {
     private SendingAddresses() {}
 
     /// A name that mail leaves with, where no front end gives its own.
@@ -26,7 +26,7 @@ final class SendingAddresses {
     ///     its machine's is `0.0.0.0`
     /// @param helo the name that is said from it
     /// @param machine the front end or node that has it; `""` while none does
-    record Source(String address, String helo, String machine) {}
+    public record Source(String address, String helo, String machine) {}
 
     /// As [FrontEndDialer] chooses: the public addresses, else the front ends' own, else the nodes'.
     static List<Source> of(ClusterImage image, StatusReport status) {

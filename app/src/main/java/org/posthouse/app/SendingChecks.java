@@ -24,11 +24,11 @@ import org.posthouse.mailauth.Spf;
 /// What receivers look up in DNS before they believe the cluster's mail.
 ///
 /// @param sources from where it reaches them; none if a smart host brings it
-record SendingChecks(MailDns dns, List<Source> sources) {
-    static final String SPF = "SPF";
-    static final String DKIM = "DKIM";
-    static final String DMARC = "DMARC";
-    static final String PTR = "PTR";
+public record SendingChecks(MailDns dns, List<Source> sources) {
+    public static final String SPF = "SPF";
+    public static final String DKIM = "DKIM";
+    public static final String DMARC = "DMARC";
+    public static final String PTR = "PTR";
 
     private static final String SPAM = "Receivers refuse the domain's mail, or take it for spam.";
     private static final Pattern KEY = Pattern.compile("(?:^|;)\\s*p\\s*=([^;]*)");
@@ -43,7 +43,7 @@ record SendingChecks(MailDns dns, List<Source> sources) {
     }
 
     /// Whether each name in HELO leads to the address that says it.
-    List<DnsFinding> helo() {
+    public List<DnsFinding> helo() {
         return sources.stream().map(this::helo).distinct().toList();
     }
 
@@ -68,7 +68,7 @@ record SendingChecks(MailDns dns, List<Source> sources) {
     }
 
     /// Whether each sending address has a name that leads back to it.
-    List<DnsFinding> reverse() {
+    public List<DnsFinding> reverse() {
         String effect = "Gmail and many others refuse mail from this address.";
         Set<DnsFinding> found = new LinkedHashSet<>();
         for (Source source : sources) {
@@ -99,12 +99,12 @@ record SendingChecks(MailDns dns, List<Source> sources) {
     }
 
     /// Whether a domain's SPF record allows every sending address.
-    DnsFinding spf(String domain) {
+    public DnsFinding spf(String domain) {
         return spf(new Subject(SPF, domain, SPAM), sources);
     }
 
     /// The same of the names in HELO, which count for mail without a sender (RFC 7208 section 2.4).
-    List<DnsFinding> heloSpf() {
+    public List<DnsFinding> heloSpf() {
         return sources.stream()
                 .filter(source -> source.helo().contains("."))
                 .map(source -> spf(
@@ -152,7 +152,7 @@ record SendingChecks(MailDns dns, List<Source> sources) {
     /// Whether DNS has each of these keys.
     ///
     /// @param keys their records, by selector
-    List<DnsFinding> dkim(String domain, Map<String, String> keys) {
+    public List<DnsFinding> dkim(String domain, Map<String, String> keys) {
         return keys.entrySet().stream()
                 .map(key -> dkim(domain, key.getKey(), key.getValue()))
                 .toList();
@@ -201,7 +201,7 @@ record SendingChecks(MailDns dns, List<Source> sources) {
     }
 
     /// Whether a DMARC policy holds for a domain: its own, or that of one above it.
-    DnsFinding dmarc(String domain) {
+    public DnsFinding dmarc(String domain) {
         Subject subject = new Subject(
                 DMARC, "_dmarc." + domain, "Large receivers refuse bulk mail, and anybody can forge the domain.");
         DnsFinding own = subject.judgeText(
@@ -220,7 +220,7 @@ record SendingChecks(MailDns dns, List<Source> sources) {
         return above.state() == State.MISSING ? own : above;
     }
 
-    static String text(List<InetAddress> addresses) {
+    public static String text(List<InetAddress> addresses) {
         return addresses.stream().map(InetAddress::getHostAddress).sorted().collect(Collectors.joining(", "));
     }
 }

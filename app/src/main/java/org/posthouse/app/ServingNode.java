@@ -17,16 +17,16 @@ import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkListener;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.PeerIdentity;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkListener;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
 
 /// The cluster as a node that serves HTTP sees it. To commands it looks like an operator's machine with no node or
 /// front end: their folder is `api/` in the node's, and they share links to all nodes, this one included.
-final class ServingNode implements ClusterView {
+public final class ServingNode implements ClusterView {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration LINK_WITHIN = Duration.ofSeconds(2);
 
@@ -73,7 +73,7 @@ final class ServingNode implements ClusterView {
     }
 
     /// Waits until this node has applied what the cluster has decided.
-    void catchUp() {
+    public void catchUp() {
         try {
             var _ = currentImage();
         } catch (IOException _) {
@@ -86,15 +86,15 @@ final class ServingNode implements ClusterView {
         return agent.links().standing();
     }
 
-    StatusReport report() {
+    public StatusReport report() {
         return agent.status();
     }
 
-    PeerIdentity identity() {
+    public PeerIdentity identity() {
         return identity;
     }
 
-    Machine workplace() {
+    public Machine workplace() {
         return workplace;
     }
 
@@ -104,7 +104,7 @@ final class ServingNode implements ClusterView {
     }
 
     /// The commands' links, made at first use. They end with the node.
-    synchronized Links toAll() throws IOException {
+    public synchronized Links toAll() throws IOException {
         if (toAll == null) {
             Links made = new Links(identity, new LinkServices(), LinkSettings.DEFAULT);
             made.listen(new LinkListener() {

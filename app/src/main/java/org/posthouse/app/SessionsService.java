@@ -7,23 +7,23 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Supplier;
 import org.posthouse.cluster.Outsider;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.posthouse.session.SessionServer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
 
 /// Tells operators who is logged in over IMAP, POP3 and NNTP on this node: a call with the field `user` (`""` for all),
 /// answered by JSON.
-final class SessionsService implements LinkService {
-    static final String KIND = "sessions";
+public final class SessionsService implements LinkService {
+    public static final String KIND = "sessions";
 
     /// A field of the call: who asks can read [Row#protocol], which earlier releases cannot.
-    static final String PROTOCOLS = "protocols";
+    public static final String PROTOCOLS = "protocols";
 
     /// So many fit into one answer.
-    static final int LISTED_MAX = 10_000;
+    public static final int LISTED_MAX = 10_000;
 
-    static final ObjectMapper JSON = new ObjectMapper();
+    public static final ObjectMapper JSON = new ObjectMapper();
 
     private final String node;
     private final Supplier<List<SessionServer.Listed>> sessions;
@@ -32,8 +32,8 @@ final class SessionsService implements LinkService {
     ///
     /// @param frontEnd `""` if the client is connected to the node
     /// @param since when it came to that node, ISO 8601
-    record Row(String user, String client, String frontEnd, String node, String since, String protocol) {
-        Row {
+    public record Row(String user, String client, String frontEnd, String node, String since, String protocol) {
+        public Row {
             protocol = protocol == null ? "imap" : protocol;
         }
     }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// The DKIM keys with which a node signs: those of the image. A key in a file ([DkimKeys]) takes the place of the
 /// image's RSA key until a rotation retires it. A domain that has never had keys (the cluster was created with it, or
 /// by an earlier release) gets them with its first message.
-final class SigningKeys {
+public final class SigningKeys {
     private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
@@ -33,7 +33,7 @@ final class SigningKeys {
     private final Map<String, Long> failedNanos = new ConcurrentHashMap<>();
 
     /// Encrypts a private key.
-    interface Sealer {
+    public interface Sealer {
         String seal(String key) throws IOException;
     }
 
@@ -44,14 +44,14 @@ final class SigningKeys {
     }
 
     /// Selectors are named after their day.
-    static String selectorOfToday() {
+    public static String selectorOfToday() {
         return "ph" + LocalDate.now(ZoneOffset.UTC).format(DateTimeFormatter.BASIC_ISO_DATE);
     }
 
     /// A new RSA key and a new Ed25519 key.
     ///
     /// @param taken selectors that DNS may have
-    static List<DomainKeys.Key> make(String domain, Collection<String> taken, Sealer sealer) throws IOException {
+    public static List<DomainKeys.Key> make(String domain, Collection<String> taken, Sealer sealer) throws IOException {
         String selector = selectorOfToday();
         for (int number = 2; taken.contains(selector); number++) {
             selector = selectorOfToday() + "-" + number;

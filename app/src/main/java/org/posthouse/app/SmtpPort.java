@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.transport.Inspection;
+import org.posthouse.transport.PortInspection;
 
 /// An SMTP port of the cluster, where a node can reach it.
 ///
 /// @param owner the front end or virtual server
 /// @param receiving whether it is for other servers, and not for users
-record SmtpPort(String owner, boolean receiving, Inspection.Port port) {
+record SmtpPort(String owner, boolean receiving, PortInspection.Port port) {
 
     /// Those of all front ends that are up, and those that this node's virtual servers have themselves.
     ///
@@ -56,7 +56,8 @@ record SmtpPort(String owner, boolean receiving, Inspection.Port port) {
     }
 
     private static SmtpPort of(String owner, String service, InetSocketAddress address) {
-        return new SmtpPort(owner, service.equals("smtp"), new Inspection.Port(address, service.equals("submissions")));
+        return new SmtpPort(
+                owner, service.equals("smtp"), new PortInspection.Port(address, service.equals("submissions")));
     }
 
     @Override

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.quarantine.Incident;
 import org.posthouse.quarantine.VirusScanner;
-import org.posthouse.scan.Action;
 import org.posthouse.scan.Bias;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Policy;
 import org.posthouse.scan.Purpose;
+import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.Verdict;
 import org.posthouse.scan.WatchedEngine;
 import org.posthouse.scan.WorstCase;
@@ -66,7 +66,7 @@ record StoreScanner(Supplier<Optional<ServerScanner>> server) implements VirusSc
                 .map(now -> user.contains("@")
                         ? now.policies().of(Incident.Source.INCOMING, user)
                         : now.policies().general())
-                .filter(policy -> verdict.under(forStore(policy)).action().compareTo(Action.REMOVE) >= 0)
+                .filter(policy -> verdict.under(forStore(policy)).action().compareTo(ScanAction.REMOVE) >= 0)
                 .isPresent();
     }
 
@@ -77,7 +77,7 @@ record StoreScanner(Supplier<Optional<ServerScanner>> server) implements VirusSc
                 policy.agreeToRefuse(),
                 policy.agreeToQuarantine(),
                 policy.actions(),
-                Stream.of(WorstCase.values()).collect(Collectors.toMap(each -> each, _ -> Action.ACCEPT)),
+                Stream.of(WorstCase.values()).collect(Collectors.toMap(each -> each, _ -> ScanAction.ACCEPT)),
                 policy.timeLimit(),
                 policy.timeoutsMax());
     }

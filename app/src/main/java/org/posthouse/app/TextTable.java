@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Columns of text, aligned, for people.
-final class TextTable {
+public final class TextTable {
     private static final int GAP = 2;
 
     private static final int LAST_MIN = 16; // columns for a cell that is wrapped
@@ -15,24 +15,24 @@ final class TextTable {
     private int columnsMax = Integer.MAX_VALUE;
 
     /// A table with this heading.
-    TextTable(String... heading) {
+    public TextTable(String... heading) {
         row(heading);
     }
 
     /// One more row.
-    TextTable row(String... cells) {
+    public TextTable row(String... cells) {
         rows.add(List.copyOf(Arrays.asList(cells)));
         return this;
     }
 
     /// A line under the last row, as wide as it is.
-    TextTable note(String text) {
+    public TextTable note(String text) {
         rows.add(List.of("  " + text));
         return this;
     }
 
     /// Wraps last cells and notes so that lines have so many columns at most, as far as words allow.
-    TextTable within(int columns) {
+    public TextTable within(int columns) {
         columnsMax = columns;
         return this;
     }

@@ -11,7 +11,7 @@ import org.posthouse.smtp.Trace;
 ///
 /// @param where the node or front end that took it
 /// @param event a [Trace.Event] in lower case, or one of a later release
-record TraceLine(
+public record TraceLine(
         long millis, String id, String where, String event, String sender, String text, List<String> recipients) {
     private static final int ADDRESS_CHARS_MAX = 320;
     private static final int TEXT_CHARS_MAX = 1000;
@@ -29,7 +29,7 @@ record TraceLine(
     }
 
     /// Empty for what is none, such as the half of one that a crash left.
-    static Optional<TraceLine> parse(String line) {
+    public static Optional<TraceLine> parse(String line) {
         List<String> fields = List.of(line.split("\t", -1));
         try {
             return fields.size() < FIELDS
@@ -65,14 +65,14 @@ record TraceLine(
     }
 
     /// The id that the door gave: forwards and notifications have more behind a dot.
-    String message() {
+    public String message() {
         return id.split("\\.", 2)[0];
     }
 
     /// Whether it is of an address, an `@domain`, or an id that begins so.
     ///
     /// @param term in lower case
-    boolean concerns(String term) {
+    public boolean concerns(String term) {
         if (!term.contains("@")) {
             return id.startsWith(term);
         }

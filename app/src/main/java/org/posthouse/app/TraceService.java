@@ -7,21 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 
 /// The steps of messages that a node keeps, its own and others', in `trace/` of its folder.
 ///
 /// - Call `trace-keep` (field `refusals`): [TraceLine]s to keep.
 /// - Call `trace`: terms, one in a line; the answer is the newest lines that concern one.
-final class TraceService implements LinkService {
+public final class TraceService implements LinkService {
     static final String KEEP = "trace-keep";
-    static final String FIND = "trace";
+    public static final String FIND = "trace";
     static final String REFUSALS = "refusals";
     /// Of one ring; an answer that has so many lacks older lines.
-    static final int FOUND_CHARS_MAX = 600_000;
+    public static final int FOUND_CHARS_MAX = 600_000;
 
     private static final long FILE_BYTES = 4 << 20;
     private static final int MAIL_FILES = 56;

@@ -10,20 +10,20 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.TransferRequests;
 import org.posthouse.mailstore.UserMail;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
 
 /// Carries [UserMail]'s requests over links to the owner, for nodes and full operators: a call with the fields
 /// `virtual-server` and `version`, that of the caller's image.
-record TransferService(NodeAgent agent) implements LinkService {
+public record TransferService(NodeAgent agent) implements LinkService {
     static final String KIND = "transfer";
-    static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
-    static final Duration OWNER_WITHIN = Duration.ofSeconds(90);
+    public static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+    public static final Duration OWNER_WITHIN = Duration.ofSeconds(90);
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
@@ -43,7 +43,7 @@ record TransferService(NodeAgent agent) implements LinkService {
     }
 
     /// A user's mail, from any node.
-    static UserMail of(NodeAgent agent, User user) {
+    public static UserMail of(NodeAgent agent, User user) {
         String server = user.virtualServer();
         UserMail.Owner owner = (request, _) -> {
             if (agent.ownedStore(server).isPresent()) {
@@ -57,19 +57,19 @@ record TransferService(NodeAgent agent) implements LinkService {
     }
 
     /// The node that owns a virtual server.
-    static String node(ClusterImage image, String server) throws IOException {
+    public static String node(ClusterImage image, String server) throws IOException {
         return Optional.ofNullable(image.virtualServers().get(server))
                 .flatMap(VirtualServer::opened)
                 .orElseThrow(() -> noOwner(server))
                 .node();
     }
 
-    static Opening head(ClusterImage image, String server) {
+    public static Opening head(ClusterImage image, String server) {
         return new Opening(
                 KIND, new TreeMap<>(Map.of("virtual-server", server, "version", Long.toString(image.version()))));
     }
 
-    static byte[] refusal(String why) {
+    public static byte[] refusal(String why) {
         return TransferRequests.refusal(new StoreException(StoreException.Kind.REFUSED, why));
     }
 

@@ -15,14 +15,14 @@ import java.util.stream.StreamSupport;
 import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.EngineHealth;
 import org.posthouse.cluster.Providers;
+import org.posthouse.link.Authority;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Monitor;
 import org.posthouse.monitoring.Trouble;
-import org.posthouse.wire.Authority;
 
 /// What is wrong with a cluster, by its status, for whoever was woken by it: what, since when, what users notice of it,
 /// and what to do. What keeps mail from users comes first.
-final class Troubles {
+public final class Troubles {
     private static final String TAKEN_OFFLINE = "operator took it offline";
     private static final int CRITICAL_DAYS = 7;
 
@@ -37,7 +37,7 @@ final class Troubles {
 
     /// @param status as JSON
     /// @param now milliseconds since 1970
-    static List<Trouble> of(JsonNode status, long now) {
+    public static List<Trouble> of(JsonNode status, long now) {
         Troubles troubles = new Troubles(status, now);
         troubles.majority();
         troubles.virtualServers();
@@ -54,7 +54,7 @@ final class Troubles {
     }
 
     /// Lists a status' troubles in it.
-    static ObjectNode addTo(ObjectNode status) {
+    public static ObjectNode addTo(ObjectNode status) {
         return status.set("troubles", Reports.JSON.valueToTree(of(status, System.currentTimeMillis())));
     }
 

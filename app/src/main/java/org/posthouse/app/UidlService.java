@@ -8,19 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.pop3.UidlImport;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
 
 /// Carries an old server's UIDLs over for operators, at the owner of a user's mail: a call with the fields
 /// `virtual-server` and `user`, and a list of [UidlImport.Old].
 ///
 /// @param stores of the virtual servers whose IMAP is online here
-record UidlService(Function<String, Optional<MailStore>> stores) implements LinkService {
-    static final String KIND = "uidls";
+public record UidlService(Function<String, Optional<MailStore>> stores) implements LinkService {
+    public static final String KIND = "uidls";
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {

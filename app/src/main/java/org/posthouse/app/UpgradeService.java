@@ -11,26 +11,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.posthouse.agent.FormatHold;
 import org.posthouse.agent.NodeAgent;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node's part in `upgrade`. Earlier and later releases ask it too: add to it, change nothing.
-final class UpgradeService implements LinkService {
+public final class UpgradeService implements LinkService {
     static final String KIND = "upgrade";
 
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeService.class);
     private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
     private static final String STEP = "step";
 
-    private final Program running;
-    private final Optional<String> launcher = Optional.ofNullable(System.getenv(Program.INSTALLED));
+    private final Build running;
+    private final Optional<String> launcher = Optional.ofNullable(System.getenv(Build.INSTALLED));
     private final Path folder;
     private final NodeAgent agent;
 
-    enum Step {
+    public enum Step {
         /// Only answer.
         TELL,
         /// Also find out what is installed.
@@ -45,13 +45,13 @@ final class UpgradeService implements LinkService {
     /// @param supervised whether it is started again when it ends
     /// @param clusterLevel the format in use; 0 if it does not know
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Answer(Program running, Program installed, boolean supervised, int clusterLevel) {
+    public record Answer(Build running, Build installed, boolean supervised, int clusterLevel) {
         /// Stands for a node that is down, or of a release without this service.
-        static final Answer NONE = new Answer(Program.UNKNOWN, Program.UNKNOWN, false, 0);
+        public static final Answer NONE = new Answer(Build.UNKNOWN, Build.UNKNOWN, false, 0);
     }
 
     UpgradeService(Path folder, NodeAgent agent) throws IOException {
-        this.running = Program.own();
+        this.running = Build.own();
         this.folder = folder;
         this.agent = agent;
     }
@@ -59,10 +59,10 @@ final class UpgradeService implements LinkService {
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
         int level = agent.image().created() ? agent.image().featureLevel() : 0;
-        Program installed = Program.UNKNOWN;
+        Build installed = Build.UNKNOWN;
         switch (Step.valueOf(head.field(STEP))) {
             case TELL -> {}
-            case INSPECT -> installed = launcher.map(Program::at).orElse(installed);
+            case INSPECT -> installed = launcher.map(Build::at).orElse(installed);
             case RESTART -> restart(from, level);
             case FINISH -> agent.formatHold().release();
         }
@@ -79,7 +79,7 @@ final class UpgradeService implements LinkService {
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> System.exit(0));
     }
 
-    static Answer ask(Link node, Step step) throws IOException {
+    public static Answer ask(Link node, Step step) throws IOException {
         Opening head = new Opening(KIND, new TreeMap<>(Map.of(STEP, step.name())));
         return Reports.JSON.readValue(node.call(head, new byte[0], ANSWER_MAX), Answer.class);
     }

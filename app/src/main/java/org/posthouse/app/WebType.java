@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.posthouse.agent.ServiceContext;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan.PlannedResource;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
@@ -23,13 +22,14 @@ import org.posthouse.cluster.WebResource;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Writing;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.resources.ServiceContext;
 import org.posthouse.webmail.JmapService;
 import org.posthouse.webmail.JmapService.Served;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The resource type `web`. It has no port: front ends bring its requests. Its log-ins are those of IMAP.
-final class WebType extends MailServices.Type implements JmapService.Servers {
+public final class WebType extends MailServices.Type implements JmapService.Servers {
     private static final Logger LOG = LoggerFactory.getLogger(WebType.class);
     private static final Duration UPKEEP_EVERY = Duration.ofMinutes(5);
     private static final Property OUTSIDE_IMAGES = Property.optional(
@@ -62,14 +62,14 @@ final class WebType extends MailServices.Type implements JmapService.Servers {
     }
 
     /// A virtual server of a new cluster, with web access. The name `web` is left to operators, whose scripts use it.
-    static PlannedServer addedTo(PlannedServer server) {
+    public static PlannedServer addedTo(PlannedServer server) {
         List<PlannedResource> resources = new ArrayList<>(server.resources());
         resources.add(new PlannedResource("webmail", WebResource.TYPE, new TreeMap<>(), List.of("attendant")));
         return new PlannedServer(server.name(), resources);
     }
 
     /// A new one of a running cluster, with web access if another has it.
-    static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
+    public static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
         return WebResource.anywhere(image) ? addedTo(server) : server;
     }
 

@@ -17,9 +17,9 @@ import org.posthouse.mailauth.DomainNames;
 /// The records that a domain is to publish.
 ///
 /// @param keys DKIM records by selector
-record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
+public record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
     /// What mail programs look for (RFC 6186, RFC 8314 section 5.1).
-    static final List<String> SERVICES = List.of("imaps", "imap", "submissions", "submission", "pop3s", "pop3");
+    public static final List<String> SERVICES = List.of("imaps", "imap", "submissions", "submission", "pop3s", "pop3");
 
     private static final int STRING_MAX = 255;
     private static final int HTTPS_PORT = 443;
@@ -27,9 +27,9 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
     /// One record.
     ///
     /// @param name without the dot at its end
-    record Entry(String name, String type, String value) {
+    public record Entry(String name, String type, String value) {
         /// As a zone file has it: a text in pieces of 255 characters, which are read as one.
-        String line() {
+        public String line() {
             return name + ". " + type + " "
                     + (type.equals("TXT")
                             ? '"' + value.replaceAll(".{" + STRING_MAX + "}(?!$)", "$0\" \"") + '"'
@@ -38,9 +38,9 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
     }
 
     /// Records with one purpose.
-    record Section(List<String> notes, List<Entry> entries) {
+    public record Section(List<String> notes, List<Entry> entries) {
         /// For a zone file.
-        String text() {
+        public String text() {
             return Stream.concat(
                             notes.stream().map(note -> "; " + note),
                             entries.stream().map(Entry::line))
@@ -48,7 +48,7 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
         }
     }
 
-    List<Section> sections() {
+    public List<Section> sections() {
         Section dmarc = new Section(
                 List.of("DMARC: what receivers do with forgeries. Go on to p=reject once the reports show"
                         + " no mail of yours failing."),
@@ -60,7 +60,7 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
                 exchanges(), senders(), dkim(domain, keys), dmarc, services(), clientSetup(), reports, sts(), dane());
     }
 
-    List<Entry> entries() {
+    public List<Entry> entries() {
         return sections().stream()
                 .flatMap(section -> section.entries().stream())
                 .toList();
@@ -127,7 +127,7 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
         return new Section(List.copyOf(notes), List.copyOf(entries));
     }
 
-    static Section dkim(String domain, Map<String, String> keys) {
+    public static Section dkim(String domain, Map<String, String> keys) {
         String note = keys.isEmpty()
                 ? "Mail is not signed yet: posthouse domain key " + domain
                 : "DKIM: its keys. Where a form wants one text, join the strings with nothing " + "between them.";
@@ -155,7 +155,7 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
     }
 
     /// Where Thunderbird and Outlook ask for the settings of a domain's addresses.
-    static List<String> setupNames(String domain) {
+    public static List<String> setupNames(String domain) {
         return List.of("autoconfig." + domain, "autodiscover." + domain);
     }
 
@@ -207,7 +207,7 @@ record ZoneRecords(String domain, MailSite site, Map<String, String> keys) {
     }
 
     /// The hash of its key, as RFC 7672 section 3.1 recommends.
-    static String tlsa(X509Certificate certificate) {
+    public static String tlsa(X509Certificate certificate) {
         try {
             return "3 1 1 "
                     + HexFormat.of()

@@ -1,5 +1,4 @@
-/// Configuration, wiring and command line: the product's only `main` ([Main]), which is also what each node and
-/// front end of a sample cluster runs.
+/// What a node or a front end is made of: wires the lower floors into a process, and answers the command line's calls.
 ///
 /// A sample cluster on disk, below DIR (default `./data`):
 /// ```
@@ -14,5 +13,5 @@
 /// f1/ ... fM/           one folder a front end: tls/, run/, log/
 /// ```
 ///
-/// Read first: [Main], [UpCommand], [NodeProcess].
+/// Read first: [NodeProcess], [FrontEndProcess], [MailServices]; [Machine] for the folder of a real machine.
 package org.posthouse.app;

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.directory.TokenVerifier;
 import org.posthouse.imap.ImapAccess;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.SaslExchange.Mechanisms;
 
 class AccessFileTest {
     @TempDir

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.link.Opening;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.wire.Opening;
 
 class DkimKeysTest {
     private static Opening opening(String... fields) {

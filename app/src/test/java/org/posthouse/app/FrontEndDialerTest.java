@@ -24,11 +24,11 @@ import org.posthouse.cluster.Event;
 import org.posthouse.cluster.MailPropertySet;
 import org.posthouse.cluster.PublicAddress;
 import org.posthouse.cluster.PublicAddressEvent;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 import org.posthouse.transport.Dialer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
 
 /// Which way a connection takes. Front ends are fakes that note what they are asked, and connect to nothing.
 class FrontEndDialerTest {

@@ -18,7 +18,7 @@ import org.posthouse.support.Rule.Outcome;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.transport.Dialer;
-import org.posthouse.transport.Inspection;
+import org.posthouse.transport.PortInspection;
 import org.posthouse.transport.WayOut;
 import org.posthouse.wire.Tool;
 
@@ -33,7 +33,8 @@ class MailChecksTest {
             SmtpPort port = new SmtpPort(
                     "f1",
                     true,
-                    new Inspection.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()), false));
+                    new PortInspection.Port(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()), false));
             WayOut way =
                     new WayOut(new WayOut.Mode.Direct(), server.port(), List.of(names.address()), List.of("127.0.0.1"));
             return new MailChecks(

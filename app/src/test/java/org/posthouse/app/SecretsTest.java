@@ -24,12 +24,12 @@ import org.posthouse.cluster.Coordinator;
 import org.posthouse.cluster.DomainKeys;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.MailFlowCommand;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
 
 /// Secrets and signing keys on three nodes that share an image and call each other directly.
 class SecretsTest {

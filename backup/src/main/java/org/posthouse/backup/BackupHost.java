@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
+import org.posthouse.link.Link;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
-import org.posthouse.wire.Link;
 
 /// The node on which jobs run. Virtual servers go by the names of their storage groups.
 public interface BackupHost {

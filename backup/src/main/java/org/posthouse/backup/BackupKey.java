@@ -71,7 +71,7 @@ public final class BackupKey {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(TextFile.utf8(in.readNBytes(FILE_BYTES_MAX)), UTF_8);
         } catch (IOException e) {
-            throw new IOException(Report.reason(e), e);
+            throw new IOException(ResultDraft.reason(e), e);
         }
     }
 

@@ -22,7 +22,7 @@ final class BackupRun implements Closeable {
     final PackWriter mail;
     final PackWriter index;
     final PackReader reader;
-    final Report report;
+    final ResultDraft report;
 
     private final Repository repository;
     private final Repository.Catalog catalog;
@@ -32,7 +32,7 @@ final class BackupRun implements Closeable {
     private final Map<String, Long> used = new HashMap<>();
 
     /// Notes in the catalog that the run has begun, so that its objects are cleaned up if it never ends.
-    BackupRun(Repository repository, Repository.Catalog catalog, Instant now, Report report) throws IOException {
+    BackupRun(Repository repository, Repository.Catalog catalog, Instant now, ResultDraft report) throws IOException {
         this.repository = repository;
         this.catalog = catalog;
         this.report = report;
@@ -96,7 +96,7 @@ final class BackupRun implements Closeable {
         used.forEach((name, bytes) ->
                 packs.put(name, packs.getOrDefault(name, reusable.get(name)).using(bytes)));
         Point point = new Point(
-                new Result.Summary(id, Point.time(id).getEpochSecond(), report.messages(), report.bytes(), added),
+                new BackupResult.Summary(id, Point.time(id).getEpochSecond(), report.messages(), report.bytes(), added),
                 configuration,
                 servers,
                 packs);
@@ -105,7 +105,7 @@ final class BackupRun implements Closeable {
     }
 
     /// Lists the point, and retires those that expire by it.
-    void commit(Point point, Optional<Retention> retention) throws IOException {
+    void commit(Point point, Optional<BackupRetention> retention) throws IOException {
         catalog.retired().remove(id);
         catalog.points().put(id, point.summary());
         catalog.damaged().addAll(reader.damaged());
@@ -126,7 +126,7 @@ final class BackupRun implements Closeable {
                 repository.storage().delete(name);
             }
         } catch (IOException e) {
-            LOG.info("What run {} has written is deleted later: {}", id, Report.reason(e));
+            LOG.info("What run {} has written is deleted later: {}", id, ResultDraft.reason(e));
         }
     }
 

@@ -13,17 +13,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.wire.LogText;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Jobs over links, both sides. A call asks whether the node reaches a location. A stream carries a [Request], then
-/// progress, then the [Result]; the job goes on if the stream breaks.
+/// Jobs over links, both sides. A call asks whether the node reaches a location. A stream carries a [BackupRequest],
+// then
+/// progress, then the [BackupResult]; the job goes on if the stream breaks.
 public final class BackupService implements LinkService {
     private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
     private static final Opening OPENING = new Opening("backup", Collections.emptySortedMap());
@@ -33,7 +34,7 @@ public final class BackupService implements LinkService {
     private final BackupHost host;
     private final Jobs jobs;
 
-    private record Update(String progress, Optional<Result> result, Optional<String> failure) {}
+    private record Update(String progress, Optional<BackupResult> result, Optional<String> failure) {}
 
     /// @param work a folder of its own on the node
     public BackupService(BackupHost host, Path work, InstantSource clock) throws IOException {
@@ -58,20 +59,20 @@ public final class BackupService implements LinkService {
     }
 
     /// Has a node do a job.
-    public static Result run(Link node, Request request, Consumer<String> progress) throws IOException {
+    public static BackupResult run(Link node, BackupRequest request, Consumer<String> progress) throws IOException {
         Update update;
         try (LinkStream stream = node.open(OPENING)) {
             stream.readTimeout(SILENCE_MAX);
-            Json.send(new DataOutputStream(stream.output()), request);
+            BackupJson.send(new DataOutputStream(stream.output()), request);
             DataInputStream in = new DataInputStream(stream.input());
-            for (update = Json.receive(in, Update.class);
+            for (update = BackupJson.receive(in, Update.class);
                     !update.progress.isEmpty();
-                    update = Json.receive(in, Update.class)) {
+                    update = BackupJson.receive(in, Update.class)) {
                 progress.accept(update.progress);
             }
         } catch (IOException e) {
             throw new IOException(
-                    node.peer() + " has not reported the end (" + Report.reason(e)
+                    node.peer() + " has not reported the end (" + ResultDraft.reason(e)
                             + "); see 'posthouse status' and 'posthouse events'",
                     e);
         }
@@ -90,8 +91,8 @@ public final class BackupService implements LinkService {
     public void stream(Link from, LinkStream stream) throws IOException {
         try (stream) {
             stream.readTimeout(SILENCE_MAX);
-            Request request = Json.receive(new DataInputStream(stream.input()), Request.class);
-            Report report = new Report();
+            BackupRequest request = BackupJson.receive(new DataInputStream(stream.input()), BackupRequest.class);
+            ResultDraft report = new ResultDraft();
             CompletableFuture<Update> end = CompletableFuture.supplyAsync(
                     () -> outcome(request, report), Thread.ofPlatform().daemon().name("backup-job")::start);
             DataOutputStream out = new DataOutputStream(stream.output());
@@ -99,23 +100,23 @@ public final class BackupService implements LinkService {
                             .completeOnTimeout(null, PROGRESS_EVERY.toMillis(), TimeUnit.MILLISECONDS)
                             .join()
                     == null) {
-                Json.send(
+                BackupJson.send(
                         out,
                         new Update(
                                 report.messages() == 0 ? "working" : report.progress(),
                                 Optional.empty(),
                                 Optional.empty()));
             }
-            Json.send(out, end.join());
+            BackupJson.send(out, end.join());
         }
     }
 
-    private Update outcome(Request request, Report report) {
+    private Update outcome(BackupRequest request, ResultDraft report) {
         try {
             return new Update("", Optional.of(jobs.run(request, report)), Optional.empty());
         } catch (IOException | RuntimeException e) {
             LOG.warn("{} fails", LogText.escaped(request.toString()), e);
-            return new Update("", Optional.empty(), Optional.of(Report.reason(e)));
+            return new Update("", Optional.empty(), Optional.of(ResultDraft.reason(e)));
         }
     }
 }

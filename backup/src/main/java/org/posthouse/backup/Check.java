@@ -14,7 +14,7 @@ final class Check {
     /// Notes damaged packs in the catalog, which the caller writes.
     ///
     /// @return how many bytes were read
-    static long run(Repository repository, Repository.Catalog catalog, Predicate<String> which, Report report)
+    static long run(Repository repository, Repository.Catalog catalog, Predicate<String> which, ResultDraft report)
             throws IOException {
         Map<String, Point.Pack> packs = new TreeMap<>();
         Map<String, String> lastUse = new HashMap<>();

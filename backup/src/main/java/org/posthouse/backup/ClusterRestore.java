@@ -43,7 +43,7 @@ final class ClusterRestore {
     String cluster(boolean inPlace) throws IOException {
         boolean resumed = Field.RESTORING_CLUSTER.text(host.newest()).equals(point.id());
         boolean occupied = false;
-        try (Snapshots before = new Snapshots(host)) {
+        try (HeldSnapshots before = new HeldSnapshots(host)) {
             for (StoreSnapshot store : before.all().values()) {
                 occupied |= hasMail(store);
             }
@@ -86,7 +86,7 @@ final class ClusterRestore {
         return job.summary("");
     }
 
-    String server(String name, Request.Place place) throws IOException {
+    String server(String name, BackupRequest.Place place) throws IOException {
         ClusterImage image = host.newest();
         String group = (image.named().virtualServers().containsKey(name) ? image : saved.image()).storageGroup(name);
         if (!point.servers().containsKey(group)) {
@@ -109,7 +109,7 @@ final class ClusterRestore {
                                     .containsKey(user.address()
                                             .substring(user.address().lastIndexOf('@') + 1)));
             configuration.directory(new DirectoryImage(new TreeMap<>(), users, new TreeMap<>()), true);
-            place = Request.Place.IN_PLACE;
+            place = BackupRequest.Place.IN_PLACE;
         }
         String below = Restoring.below(place, hasMail(job.live().of(group)), point.id());
         mail(group, below, false);

@@ -25,7 +25,7 @@ import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.VirtualServer;
 
 /// Puts a saved image's configuration into the running cluster.
-record ConfigurationRestore(BackupHost host, ClusterImage saved, Report report) {
+record ConfigurationRestore(BackupHost host, ClusterImage saved, ResultDraft report) {
     /// Well below the size of a log entry, and of a change of the registry.
     private static final int STEP_BYTES = 128 << 10;
 
@@ -100,14 +100,14 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, Report report) 
 
     /// Table by table, users before their forwards and limits.
     void directory(DirectoryImage rows, boolean keepDisplaced) throws IOException {
-        for (var table : Json.MAPPER.valueToTree(rows).properties()) {
+        for (var table : BackupJson.MAPPER.valueToTree(rows).properties()) {
             for (var some : steps(
                     table.getValue().properties(),
                     table.getKey().equals("providers") ? Integer.MAX_VALUE : STEP_BYTES)) {
-                ObjectNode part = Json.MAPPER.valueToTree(DirectoryImage.EMPTY);
+                ObjectNode part = BackupJson.MAPPER.valueToTree(DirectoryImage.EMPTY);
                 some.forEach(row -> part.withObjectProperty(table.getKey()).set(row.getKey(), row.getValue()));
                 host.require(new RestoreCommand.RestoreDirectory(new RestoreEvent.DirectoryRestored(
-                        Json.MAPPER.treeToValue(part, DirectoryImage.class), keepDisplaced)));
+                        BackupJson.MAPPER.treeToValue(part, DirectoryImage.class), keepDisplaced)));
             }
         }
     }
@@ -128,7 +128,7 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, Report report) 
         List<List<T>> steps = new ArrayList<>();
         long bytes = 0;
         for (T row : rows) {
-            int size = Json.MAPPER.writeValueAsBytes(row).length;
+            int size = BackupJson.MAPPER.writeValueAsBytes(row).length;
             if (steps.isEmpty() || bytes + size > bytesMax || steps.getLast().size() == UpdateRegistry.WRITES_MAX) {
                 steps.add(new ArrayList<>());
                 bytes = 0;

@@ -26,10 +26,10 @@ import org.posthouse.replication.LocalLog;
 
 /// Restores a point into scratch stores, a few accounts at a time, by the code of a real restore. The result is
 /// compared with the counts of the source, and message by message with what the live store still has from then.
-record Drill(Repository repository, PackReader reader, Report report) {
+record Drill(Repository repository, PackReader reader, ResultDraft report) {
     private static final long BATCH_BYTES = 256 << 20;
 
-    void run(Point point, ClusterImage image, Snapshots snapshots) throws IOException {
+    void run(Point point, ClusterImage image, HeldSnapshots snapshots) throws IOException {
         if (reader.tryRead(point.cluster(), Point.Configuration.class).isEmpty()) {
             report.problem(
                     "the configuration cannot be read from " + point.cluster().pack());

@@ -33,7 +33,7 @@ record FolderStorage(Path root) implements Storage {
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             Files.deleteIfExists(part);
-            throw new IOException(root + " cannot be written: " + Report.reason(e), e);
+            throw new IOException(root + " cannot be written: " + ResultDraft.reason(e), e);
         }
         sync(target.getParent());
     }

@@ -28,22 +28,22 @@ final class Job implements Closeable {
     private static final int CHECK_TURNS = 4;
 
     private final BackupHost host;
-    private final Request request;
+    private final BackupRequest request;
     private final ClusterImage image;
     private final Path work;
     private final Instant now;
-    private final Report report;
-    private final Snapshots snapshots;
+    private final ResultDraft report;
+    private final HeldSnapshots snapshots;
     private Optional<PackReader> reader = Optional.empty();
 
-    Job(BackupHost host, Request request, ClusterImage image, Path parent, Instant now, Report report) {
+    Job(BackupHost host, BackupRequest request, ClusterImage image, Path parent, Instant now, ResultDraft report) {
         this.host = host;
         this.request = request;
         this.image = image;
         this.work = parent.resolve(UUID.randomUUID().toString());
         this.now = now;
         this.report = report;
-        this.snapshots = new Snapshots(host);
+        this.snapshots = new HeldSnapshots(host);
     }
 
     /// Whether it is about the backup that is set up.
@@ -60,7 +60,7 @@ final class Job implements Closeable {
             return request.target().get();
         }
         Registry.Entry entry = Field.STORAGE.entry(image).orElseThrow(() -> new IOException("backups are not set up"));
-        return Json.MAPPER
+        return BackupJson.MAPPER
                 .readValue(entry.value(), Target.class)
                 .withSecret(entry.secret().isEmpty() ? "" : host.open(entry.secret()));
     }
@@ -116,7 +116,7 @@ final class Job implements Closeable {
         return new Repository.Catalog(image.id(), catalog.points(), catalog.retired(), catalog.damaged());
     }
 
-    String setUp(Request.Setup setup) throws IOException {
+    String setUp(BackupRequest.Setup setup) throws IOException {
         long every = setup.everyMillis()
                 .orElse(
                         Field.EVERY.entry(image).isPresent()
@@ -124,8 +124,8 @@ final class Job implements Closeable {
                                 : Duration.ofDays(1).toMillis());
         String keep = setup.keep()
                 .or(() -> Field.KEEP.entry(image).map(Registry.Entry::value))
-                .orElse(Retention.USUAL);
-        Retention.parse(keep);
+                .orElse(BackupRetention.USUAL);
+        BackupRetention.parse(keep);
         List<UpdateRegistry.Write> writes = new ArrayList<>(List.of(Field.EVERY.set(every), Field.KEEP.set(keep)));
         setup.startMillis().ifPresent(start -> writes.add(Field.START.set(start)));
         Target target = target();
@@ -134,11 +134,11 @@ final class Job implements Closeable {
             writes.add(Field.FINGERPRINT.set(key.fingerprint()).withSecret(host.seal(key.secret())));
             writes.add(Field.TARGET.set(target.location()));
             writes.add(Field.STORAGE
-                    .set(Json.MAPPER.writeValueAsString(target.withSecret("")))
+                    .set(BackupJson.MAPPER.writeValueAsString(target.withSecret("")))
                     .withSecret(target.bucket() ? host.seal(target.secretKey()) : ""));
             if (adopted(setup.takeOver()).catalog().points().isEmpty() || !regular()) {
                 writes.add(Field.SINCE.set(now.toEpochMilli()));
-                Stream.of(Schedule.values()).forEach(each -> writes.addAll(each.forgotten()));
+                Stream.of(BackupSchedule.values()).forEach(each -> writes.addAll(each.forgotten()));
             }
         }
         host.require(new UpdateRegistry(writes, ""));
@@ -172,7 +172,7 @@ final class Job implements Closeable {
         try {
             Cleanup.sweep(repository, catalog, now); // first, so that a full disk gets room
         } catch (IOException e) {
-            report.notes.add("Expired backups are not deleted: " + Report.reason(e));
+            report.notes.add("Expired backups are not deleted: " + ResultDraft.reason(e));
             warn(report.notes.getLast());
         }
         Map<String, StoreSnapshot> stores = snapshots.all();
@@ -190,10 +190,12 @@ final class Job implements Closeable {
                 run.abandon();
                 throw e;
             }
-            run.commit(point, regular() ? Optional.of(Retention.parse(Field.KEEP.text(image))) : Optional.empty());
+            run.commit(
+                    point, regular() ? Optional.of(BackupRetention.parse(Field.KEEP.text(image))) : Optional.empty());
             report.point = point.id();
             return "Restore point " + point.id() + " has " + report.progress() + "; "
-                    + Result.size(point.summary().addedBytes()) + " were added to " + target() + " by " + host.node()
+                    + BackupResult.size(point.summary().addedBytes()) + " were added to " + target() + " by "
+                    + host.node()
                     + ".";
         }
     }
@@ -206,7 +208,7 @@ final class Job implements Closeable {
         Repository.Catalog catalog = job.repository().catalog();
         catalog.damaged().addAll(job.reader().damaged());
         long week = now.toEpochMilli() / BackupStatus.DRILL_EVERY_MILLIS;
-        Report older = new Report();
+        ResultDraft older = new ResultDraft();
         Check.run(
                 job.repository(),
                 catalog,
@@ -222,7 +224,7 @@ final class Job implements Closeable {
 
     /// Puts a line into the cluster's history.
     private void warn(String line) throws IOException {
-        host.require(UpdateRegistry.of(Schedule.shortened(line)));
+        host.require(UpdateRegistry.of(BackupSchedule.shortened(line)));
     }
 
     String check(JobLock lock) throws IOException {
@@ -230,7 +232,7 @@ final class Job implements Closeable {
         Repository.Catalog catalog = repository.catalog();
         long bytes = Check.run(repository, catalog, _ -> true, report);
         noteDamage(repository, catalog, lock);
-        return "Checked " + Result.size(bytes) + " in " + target() + ".";
+        return "Checked " + BackupResult.size(bytes) + " in " + target() + ".";
     }
 
     private void noteDamage(Repository repository, Repository.Catalog catalog, JobLock lock) throws IOException {

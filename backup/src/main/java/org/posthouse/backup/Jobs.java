@@ -48,7 +48,7 @@ final class Jobs {
     void tick() throws IOException {
         long now = clock.millis();
         restorer.clearLapsed(now, (_, _) -> List.of());
-        writer.clearLapsed(now, (job, why) -> Stream.of(Schedule.values())
+        writer.clearLapsed(now, (job, why) -> Stream.of(BackupSchedule.values())
                 .filter(each -> each.word().equals(job))
                 .flatMap(each -> each.failed(why).stream())
                 .toList());
@@ -57,14 +57,16 @@ final class Jobs {
             idleSince = now;
             return;
         }
-        Schedule next = Schedule.DRILL.due(image) < Schedule.BACKUP.due(image) ? Schedule.DRILL : Schedule.BACKUP;
+        BackupSchedule next = BackupSchedule.DRILL.due(image) < BackupSchedule.BACKUP.due(image)
+                ? BackupSchedule.DRILL
+                : BackupSchedule.BACKUP;
         if (next.due(image) <= now
                 && (reaches(Field.TARGET.text(image))
                         || (host.coordinates() && Math.max(idleSince, next.due(image)) <= now - UNCLAIMED_MILLIS))) {
             try {
-                run(next.request(), image, new Report());
+                run(next.request(), image, new ResultDraft());
             } catch (IOException e) {
-                LOG.debug("The scheduled {} is not done here: {}", next.word(), Report.reason(e));
+                LOG.debug("The scheduled {} is not done here: {}", next.word(), ResultDraft.reason(e));
             }
         }
     }
@@ -76,53 +78,54 @@ final class Jobs {
                 : Stream.of(Repository.LABEL, "points").anyMatch(name -> Files.exists(Path.of(location, name)));
     }
 
-    Result run(Request request, Report report) throws IOException {
+    BackupResult run(BackupRequest request, ResultDraft report) throws IOException {
         return run(request, host.newest(), report);
     }
 
-    private Result run(Request request, ClusterImage image, Report report) throws IOException {
+    private BackupResult run(BackupRequest request, ClusterImage image, ResultDraft report) throws IOException {
 
         Instant now = clock.instant();
         try (Job job = new Job(host, request, image, work, now, report)) {
-            Optional<Schedule> none = Optional.empty();
+            Optional<BackupSchedule> none = Optional.empty();
             Locked writing = new Locked(writer, image, now.toEpochMilli(), report);
             Locked restoring = new Locked(restorer, image, now.toEpochMilli(), report);
             return report.done(
                     switch (request.job()) {
-                        case Request.Setup setup -> writing.run("set-up", none, () -> job.setUp(setup));
-                        case Request.ConfirmKey _ -> job.confirmKey();
-                        case Request.Run _ ->
+                        case BackupRequest.Setup setup -> writing.run("set-up", none, () -> job.setUp(setup));
+                        case BackupRequest.ConfirmKey _ -> job.confirmKey();
+                        case BackupRequest.Run _ ->
                             writing.run(
                                     job.regular() ? "backup" : "one-off-backup",
-                                    Optional.of(Schedule.BACKUP).filter(_ -> job.regular()),
+                                    Optional.of(BackupSchedule.BACKUP).filter(_ -> job.regular()),
                                     () -> job.backUp(writer));
-                        case Request.RunDrill _ ->
+                        case BackupRequest.RunDrill _ ->
                             writing.run(
                                     job.regular() ? "drill" : "one-off-drill",
-                                    Optional.of(Schedule.DRILL).filter(_ -> job.regular()),
+                                    Optional.of(BackupSchedule.DRILL).filter(_ -> job.regular()),
                                     () -> job.drill(writer));
-                        case Request.CheckAll _ -> writing.run("check", none, () -> job.check(writer));
-                        case Request.Forget forget -> writing.run("clean-up", none, () -> job.forget(forget.point()));
-                        case Request.ListPoints _ -> job.listPoints();
-                        case Request.ListFolders list ->
+                        case BackupRequest.CheckAll _ -> writing.run("check", none, () -> job.check(writer));
+                        case BackupRequest.Forget forget ->
+                            writing.run("clean-up", none, () -> job.forget(forget.point()));
+                        case BackupRequest.ListPoints _ -> job.listPoints();
+                        case BackupRequest.ListFolders list ->
                             new UserRestore(job.restoring(), list.user(), Long.MAX_VALUE).listFolders();
-                        case Request.RestoreCluster r ->
+                        case BackupRequest.RestoreCluster r ->
                             restoring.run("restore", none, () -> new ClusterRestore(job.restoring(), r.at())
                                     .cluster(r.inPlace()));
-                        case Request.RestoreServer r ->
+                        case BackupRequest.RestoreServer r ->
                             restoring.run(
                                     "restore",
                                     none,
                                     () -> r.server() + ": "
                                             + new ClusterRestore(job.restoring(), r.at())
                                                     .server(r.server(), r.place()));
-                        case Request.RestoreFolders r ->
+                        case BackupRequest.RestoreFolders r ->
                             restoring.run(
                                     "restore",
                                     none,
                                     () -> r.user() + ": "
                                             + new UserRestore(job.restoring(), r.user(), r.at()).folders(r));
-                        case Request.RestoreMessages r ->
+                        case BackupRequest.RestoreMessages r ->
                             restoring.run(
                                     "restore",
                                     none,
@@ -137,9 +140,9 @@ final class Jobs {
         String run() throws IOException;
     }
 
-    private record Locked(JobLock lock, ClusterImage image, long now, Report report) {
+    private record Locked(JobLock lock, ClusterImage image, long now, ResultDraft report) {
         /// @param recorded as which its outcome shows in the status
-        String run(String name, Optional<Schedule> recorded, Work work) throws IOException {
+        String run(String name, Optional<BackupSchedule> recorded, Work work) throws IOException {
             lock.acquire(
                     image, name, recorded.map(each -> each.begun(image, now)).orElse(List.of()));
             String summary = "";
@@ -149,17 +152,17 @@ final class Jobs {
                 failure = report.problems().isEmpty() ? "" : report.problems().getFirst();
                 return summary;
             } catch (IOException | RuntimeException e) {
-                failure = Report.reason(e);
+                failure = ResultDraft.reason(e);
                 throw e;
             } finally {
                 end(
-                        Schedule.shortened(failure.isEmpty() ? summary : "the " + name + " failed: " + failure),
+                        BackupSchedule.shortened(failure.isEmpty() ? summary : "the " + name + " failed: " + failure),
                         recorded,
                         failure);
             }
         }
 
-        private void end(String line, Optional<Schedule> recorded, String failure) {
+        private void end(String line, Optional<BackupSchedule> recorded, String failure) {
             LOG.info("{}", line);
             try {
                 lock.release(

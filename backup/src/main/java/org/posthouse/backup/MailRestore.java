@@ -42,7 +42,7 @@ final class MailRestore {
     private final PackReader reader;
     private final Function<String, UserMail> mail;
     private final StoreSnapshot live;
-    private final Report report;
+    private final ResultDraft report;
     private final long ageSeconds;
 
     /// Where bodies are by now that several messages had, so that they are stored once again.
@@ -65,7 +65,8 @@ final class MailRestore {
     /// @param mail by name in the store
     /// @param live what the store had before
     /// @param age of the restore point
-    MailRestore(PackReader reader, Function<String, UserMail> mail, StoreSnapshot live, Duration age, Report report) {
+    MailRestore(
+            PackReader reader, Function<String, UserMail> mail, StoreSnapshot live, Duration age, ResultDraft report) {
         this.reader = reader;
         this.mail = mail;
         this.live = live;

@@ -79,7 +79,7 @@ final class PackReader implements Closeable {
 
     <T> T read(Point.Ref ref, Class<T> type) throws IOException {
         try (InputStream in = open(ref)) {
-            return Json.MAPPER.readValue(in, type);
+            return BackupJson.MAPPER.readValue(in, type);
         }
     }
 

@@ -47,7 +47,7 @@ final class PackWriter implements Closeable {
     }
 
     Point.Ref add(String entryName, Object record) throws IOException {
-        byte[] json = Json.MAPPER.writeValueAsBytes(record);
+        byte[] json = BackupJson.MAPPER.writeValueAsBytes(record);
         return add(entryName, json.length, new ByteArrayInputStream(json));
     }
 
@@ -110,7 +110,7 @@ final class PackWriter implements Closeable {
                 underWay.remove().join();
             }
         } catch (CompletionException e) {
-            throw new IOException(Report.reason(e.getCause()), e);
+            throw new IOException(ResultDraft.reason(e.getCause()), e);
         }
     }
 

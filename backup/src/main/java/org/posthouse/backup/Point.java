@@ -16,7 +16,7 @@ import org.posthouse.mailstore.StoreSnapshot;
 /// @param cluster a [Configuration]
 /// @param servers by storage group
 /// @param packs all that the point needs, by object name
-record Point(Result.Summary summary, Ref cluster, Map<String, Server> servers, Map<String, Pack> packs) {
+record Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> servers, Map<String, Pack> packs) {
     /// A point's id is its time.
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

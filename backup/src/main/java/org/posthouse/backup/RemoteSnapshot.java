@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.posthouse.backup.SnapshotService.Read;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreSnapshot;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// A snapshot that another node holds ([SnapshotService]).
 final class RemoteSnapshot implements StoreSnapshot {
@@ -39,7 +39,7 @@ final class RemoteSnapshot implements StoreSnapshot {
         out = new DataOutputStream(new BufferedOutputStream(stream.output()));
         try {
             stream.readTimeout(SILENCE_MAX);
-            header = Json.receive(in, Header.class);
+            header = BackupJson.receive(in, Header.class);
         } catch (IOException e) {
             stream.close();
             throw e;
@@ -47,7 +47,8 @@ final class RemoteSnapshot implements StoreSnapshot {
     }
 
     static long applied(Link node, String group) throws IOException {
-        return Json.MAPPER.readValue(node.call(opening(group, 0), new byte[0], Duration.ofSeconds(10)), Long.class);
+        return BackupJson.MAPPER.readValue(
+                node.call(opening(group, 0), new byte[0], Duration.ofSeconds(10)), Long.class);
     }
 
     private static Opening opening(String group, long least) {
@@ -56,9 +57,9 @@ final class RemoteSnapshot implements StoreSnapshot {
 
     private <T> T ask(Class<T> answer, Object... request) throws IOException {
         for (Object part : request) {
-            Json.send(out, part);
+            BackupJson.send(out, part);
         }
-        return Json.receive(in, answer);
+        return BackupJson.receive(in, answer);
     }
 
     @Override
@@ -84,8 +85,8 @@ final class RemoteSnapshot implements StoreSnapshot {
     @Override
     public void bodies(List<Long> ids, BodyReader reader) throws IOException {
         for (int next = 0; next < ids.size(); ) {
-            Json.send(out, Read.BODIES);
-            Json.send(out, ids.subList(next, Math.min(ids.size(), next + BATCH_BODIES)));
+            BackupJson.send(out, Read.BODIES);
+            BackupJson.send(out, ids.subList(next, Math.min(ids.size(), next + BATCH_BODIES)));
             Map<Long, byte[]> small = new LinkedHashMap<>();
             for (long length = in.readLong(); length >= 0; length = in.readLong()) {
                 long id = ids.get(next++);

@@ -41,7 +41,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
     /// @param damaged packs on which no new point builds
     record Catalog(
             String cluster,
-            NavigableMap<String, Result.Summary> points,
+            NavigableMap<String, BackupResult.Summary> points,
             Map<String, Long> retired,
             Set<String> damaged) {}
 
@@ -70,7 +70,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
 
     private static Optional<Label> label(Path file) {
         try {
-            return Optional.ofNullable(Json.MAPPER.readValue(file.toFile(), Label.class));
+            return Optional.ofNullable(BackupJson.MAPPER.readValue(file.toFile(), Label.class));
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -78,7 +78,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
 
     /// Makes it this cluster's, new or not, and reads back what was written.
     void adopt(String cluster) throws IOException {
-        Path file = Files.write(temporary(), Json.MAPPER.writeValueAsBytes(new Label(FORMAT, key.fingerprint())));
+        Path file = Files.write(temporary(), BackupJson.MAPPER.writeValueAsBytes(new Label(FORMAT, key.fingerprint())));
         storage.put(LABEL, file, Sha256.of(file));
         Catalog before = catalog();
         write(new Catalog(cluster, before.points, before.retired, before.damaged));
@@ -115,14 +115,16 @@ record Repository(Storage storage, BackupKey key, Path work) {
 
     void write(String name, Object value) throws IOException {
         Path plain = temporary();
-        Json.MAPPER.writeValue(plain.toFile(), value);
+        BackupJson.MAPPER.writeValue(plain.toFile(), value);
         store(name, plain, 0);
     }
 
     private <T> Optional<T> read(String name, Class<T> type) throws IOException {
         Path plain = temporary();
         try {
-            return fetch(name, plain) ? Optional.of(Json.MAPPER.readValue(plain.toFile(), type)) : Optional.empty();
+            return fetch(name, plain)
+                    ? Optional.of(BackupJson.MAPPER.readValue(plain.toFile(), type))
+                    : Optional.empty();
         } finally {
             Files.delete(plain);
         }

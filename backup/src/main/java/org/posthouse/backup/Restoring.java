@@ -15,17 +15,22 @@ import org.posthouse.cluster.DirectoryImage;
 
 /// What the restores of one job share.
 record Restoring(
-        BackupHost host, Repository repository, PackReader reader, Snapshots live, Instant now, Report report) {
+        BackupHost host,
+        Repository repository,
+        PackReader reader,
+        HeldSnapshots live,
+        Instant now,
+        ResultDraft report) {
     private static final DateTimeFormatter FOLDER_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HHmm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     /// The ids of restore points up to a time, newest first; at least one.
     List<String> points(long at) throws IOException {
-        Collection<Result.Summary> all =
+        Collection<BackupResult.Summary> all =
                 repository.catalog().points().descendingMap().values();
         List<String> ids = all.stream()
                 .filter(point -> point.seconds() <= at)
-                .map(Result.Summary::id)
+                .map(BackupResult.Summary::id)
                 .toList();
         if (ids.isEmpty()) {
             throw new IOException(
@@ -47,8 +52,8 @@ record Restoring(
     /// As [MailRestore.Route#below].
     ///
     /// @param occupied whether there is mail in its own place
-    static String below(Request.Place place, boolean occupied, String point) {
-        return place == Request.Place.BESIDE || (place == Request.Place.AUTOMATIC && occupied)
+    static String below(BackupRequest.Place place, boolean occupied, String point) {
+        return place == BackupRequest.Place.BESIDE || (place == BackupRequest.Place.AUTOMATIC && occupied)
                 ? "Restored " + FOLDER_TIME.format(Point.time(point)) + "/"
                 : "";
     }

@@ -171,7 +171,7 @@ final class S3Storage implements Storage {
                             e);
                 }
                 if (attempt == TRIES) {
-                    throw new IOException(target.endpoint() + " fails: " + Report.reason(e), e);
+                    throw new IOException(target.endpoint() + " fails: " + ResultDraft.reason(e), e);
                 }
             }
             LockSupport.parkNanos(firstPause.toNanos() << (attempt - 1));

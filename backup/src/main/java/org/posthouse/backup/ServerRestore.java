@@ -41,7 +41,7 @@ final class ServerRestore {
     private final PackReader reader;
     private final StoreSnapshot live;
     private final Duration age;
-    private final Report report;
+    private final ResultDraft report;
     private final MailRestore mail;
     private final UserMail store;
 
@@ -51,7 +51,7 @@ final class ServerRestore {
             Function<String, UserMail> users,
             StoreSnapshot live,
             Duration age,
-            Report report) {
+            ResultDraft report) {
         this.saved = saved;
         this.reader = reader;
         this.live = live;

@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreSnapshot;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// Lets other nodes read this node's replicas ([RemoteSnapshot]). A call tells how far a replica is; a stream holds a
 /// snapshot for as long as it lasts.
@@ -56,7 +56,7 @@ record SnapshotService(BackupHost host) implements LinkService {
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        return Json.MAPPER.writeValueAsBytes(applied(head.field("group")));
+        return BackupJson.MAPPER.writeValueAsBytes(applied(head.field("group")));
     }
 
     @Override
@@ -67,7 +67,7 @@ record SnapshotService(BackupHost host) implements LinkService {
             DataInputStream in = new DataInputStream(stream.input());
             DataOutputStream out =
                     new DataOutputStream(new BufferedOutputStream(stream.output(), Repository.BUFFER_BYTES));
-            Json.send(out, store.header());
+            BackupJson.send(out, store.header());
             while (true) {
                 answer(store, in, out);
                 out.flush();
@@ -75,19 +75,23 @@ record SnapshotService(BackupHost host) implements LinkService {
         } catch (EOFException _) {
             stream.close();
         } catch (IOException | RuntimeException e) {
-            stream.reset(Report.reason(e));
+            stream.reset(ResultDraft.reason(e));
         }
     }
 
     private static void answer(StoreSnapshot store, DataInputStream in, DataOutputStream out) throws IOException {
-        switch (Json.receive(in, Read.class)) {
-            case USERS -> Json.send(out, store.users());
-            case ACCOUNT -> Json.send(out, store.account(Json.receive(in, String.class)));
-            case MESSAGES -> Json.send(out, store.messages(Json.receive(in, Long.class), Json.receive(in, Long.class)));
-            case BODIES -> bodies(store, Json.receive(in, Long[].class), out);
-            case MEMO_PAGES -> Json.send(out, store.memoPages());
-            case MEMOS -> Json.send(out, new Point.Texts(store.memos(Json.receive(in, StoreSnapshot.MemoPage.class))));
-            case QUEUED -> Json.send(out, store.queued(Json.receive(in, Long.class)));
+        switch (BackupJson.receive(in, Read.class)) {
+            case USERS -> BackupJson.send(out, store.users());
+            case ACCOUNT -> BackupJson.send(out, store.account(BackupJson.receive(in, String.class)));
+            case MESSAGES ->
+                BackupJson.send(
+                        out, store.messages(BackupJson.receive(in, Long.class), BackupJson.receive(in, Long.class)));
+            case BODIES -> bodies(store, BackupJson.receive(in, Long[].class), out);
+            case MEMO_PAGES -> BackupJson.send(out, store.memoPages());
+            case MEMOS ->
+                BackupJson.send(
+                        out, new Point.Texts(store.memos(BackupJson.receive(in, StoreSnapshot.MemoPage.class))));
+            case QUEUED -> BackupJson.send(out, store.queued(BackupJson.receive(in, Long.class)));
         }
     }
 

@@ -29,7 +29,7 @@ final class UserRestore {
     private static final int MATCHES_MAX = 200;
 
     private final Restoring job;
-    private final Report report;
+    private final ResultDraft report;
     private final ClusterImage image;
     private final String user;
     private final Iterator<String> points;
@@ -45,7 +45,7 @@ final class UserRestore {
         }
     }
 
-    private record Found(Result.Match match, Point.Item item, String point) {}
+    private record Found(BackupResult.Match match, Point.Item item, String point) {}
 
     /// @param user an address, `shared:SERVER` or `public:SERVER`
     UserRestore(Restoring job, String user, long at) throws IOException {
@@ -124,12 +124,12 @@ final class UserRestore {
     }
 
     String listFolders() throws IOException {
-        Map<String, Result.Folder> all = new TreeMap<>();
+        Map<String, BackupResult.Folder> all = new TreeMap<>();
         for (Optional<Version> version = older(); version.isPresent(); version = older()) {
             for (Folder folder : version.get().folders()) {
                 all.merge(
                         folder.name(),
-                        new Result.Folder(
+                        new BackupResult.Folder(
                                 folder.name(),
                                 folder.messages(),
                                 folder.bytes(),
@@ -141,7 +141,7 @@ final class UserRestore {
         return "";
     }
 
-    String folders(Request.RestoreFolders request) throws IOException {
+    String folders(BackupRequest.RestoreFolders request) throws IOException {
         Version chosen = newestWith(request.folder());
         List<Folder> folders = tree(chosen, request.folder());
         Home to = destination(request.into());
@@ -201,7 +201,7 @@ final class UserRestore {
                 .toList();
     }
 
-    String messages(Request.RestoreMessages request) throws IOException {
+    String messages(BackupRequest.RestoreMessages request) throws IOException {
         List<Found> found = search(new WordSearch(request.words()));
         if (!request.picked().isEmpty() && !request.picked().contains("all")) {
             found.removeIf(each -> !request.picked().contains(each.match.id()));
@@ -273,7 +273,7 @@ final class UserRestore {
         return found;
     }
 
-    private Optional<Result.Match> match(WordSearch words, Folder folder, Point.Item item, Set<Long> seen)
+    private Optional<BackupResult.Match> match(WordSearch words, Folder folder, Point.Item item, Set<Long> seen)
             throws IOException {
         long mark = MailRestore.mark(item.message());
         if (seen.contains(mark)) {
@@ -282,7 +282,7 @@ final class UserRestore {
         try (InputStream body = job.reader().open(item.eml())) {
             seen.add(mark);
             return words.match(body)
-                    .map(header -> new Result.Match(
+                    .map(header -> new BackupResult.Match(
                             HexFormat.of().toHexDigits((int) mark),
                             folder.name(),
                             item.message().date(),

@@ -32,7 +32,7 @@ class BackupTest extends WithBackup {
         assertThat(pack(backUp(), "index-2")).as("beside the configuration").doesNotExist();
         node.execute(new Action.Move(node.id(ANN, "INBOX"), UidSet.of(1), node.id(ANN, "Sent")));
         assertThat(pack(backUp(), "mail-1")).doesNotExist();
-        assertThat(node.run(new Request.RunDrill()).problems()).isEmpty();
+        assertThat(node.run(new BackupRequest.RunDrill()).problems()).isEmpty();
     }
 
     @Test
@@ -44,14 +44,14 @@ class BackupTest extends WithBackup {
             other.append(ANN, "INBOX", "one");
             other.append(ANN, "INBOX", "six");
             other.now = node.now;
-            other.run(named(new Request.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
-            String second = other.run(new Request.Run()).point();
+            other.run(named(new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
+            String second = other.run(new BackupRequest.Run()).point();
             Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
             assertThat(repository.point(second).orElseThrow().packs().keySet())
                     .filteredOn(name -> name.contains("/mail-"))
                     .map(backup::resolve)
                     .containsExactly(pack(first, "mail-1"), pack(second, "mail-1"));
-            other.run(new Request.RestoreFolders(NEWEST, Request.Place.IN_PLACE, ANN, "", "INBOX"));
+            other.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, ANN, "", "INBOX"));
             assertThat(other.texts(ANN, "INBOX")).containsExactly("1 one", "2 six");
         }
     }
@@ -102,7 +102,7 @@ class BackupTest extends WithBackup {
 
     @Test
     void deletedMailFreesItsSpaceDaysAfterItsLastPoint() throws IOException {
-        node.run(new Request.Setup(Optional.empty(), Optional.empty(), Optional.of("1d"), false));
+        node.run(new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.of("1d"), false));
         node.append(ANN, "INBOX", noise(10));
         node.append(ANN, "INBOX", "stays");
         Path first = pack(backUp(), "mail-1");
@@ -113,7 +113,8 @@ class BackupTest extends WithBackup {
             assertThat(List.of(backUp())).isEqualTo(points());
         }
         assertThat(first).doesNotExist();
-        assertThat(restoreFolder("INBOX", Request.Place.BESIDE).messages()).isEqualTo(1);
+        assertThat(restoreFolder("INBOX", BackupRequest.Place.BESIDE).messages())
+                .isEqualTo(1);
     }
 
     @Test
@@ -123,29 +124,31 @@ class BackupTest extends WithBackup {
         node.jobs.tick();
         node.jobs.tick();
         assertThat(points()).containsExactly("20260302T230000Z");
-        assertThat(Instant.ofEpochMilli(Schedule.BACKUP.due(node.image()))).isEqualTo("2026-03-03T00:00:00Z");
-        assertThat(Instant.ofEpochMilli(Schedule.DRILL.due(node.image()))).isEqualTo("2026-03-09T23:00:00Z");
+        assertThat(Instant.ofEpochMilli(BackupSchedule.BACKUP.due(node.image())))
+                .isEqualTo("2026-03-03T00:00:00Z");
+        assertThat(Instant.ofEpochMilli(BackupSchedule.DRILL.due(node.image()))).isEqualTo("2026-03-09T23:00:00Z");
         Files.move(backup, dir.resolve("unmounted"));
         node.now = Instant.parse("2026-03-03T00:10:00Z");
         node.jobs.tick();
         assertThat(node.status().backupFailure()).contains("mounted");
         assertThat(backup).doesNotExist();
-        assertThat(Instant.ofEpochMilli(Schedule.BACKUP.due(node.image()))).isEqualTo("2026-03-03T00:40:00Z");
+        assertThat(Instant.ofEpochMilli(BackupSchedule.BACKUP.due(node.image())))
+                .isEqualTo("2026-03-03T00:40:00Z");
     }
 
     @Test
     void theSetUpEndsWithACopyOfTheRightKey() throws IOException {
         String other = BackupKey.generate().secret();
-        assertThatThrownBy(() -> node.run(new Request(Optional.empty(), other, new Request.ConfirmKey())))
+        assertThatThrownBy(() -> node.run(new BackupRequest(Optional.empty(), other, new BackupRequest.ConfirmKey())))
                 .hasMessageContaining(KEY.fingerprint());
-        assertThatThrownBy(() -> node.run(new Request(Optional.empty(), other, SETUP)))
+        assertThatThrownBy(() -> node.run(new BackupRequest(Optional.empty(), other, SETUP)))
                 .hasMessageContaining(KEY.fingerprint());
         assertThatThrownBy(() -> BackupKey.parse(other.substring(0, 73) + (other.endsWith("Q") ? "P" : "Q")))
                 .hasMessageContaining("wrong character");
         assertThat(node.status().problems(0)).hasSize(1);
         String typed = KEY.secret().toLowerCase(Locale.ROOT).replaceAll(".{20}", "$0 \r\n");
         Path copy = Files.writeString(dir.resolve("copy"), typed, StandardCharsets.UTF_16);
-        node.run(new Request(Optional.empty(), BackupKey.read(copy).secret(), new Request.ConfirmKey()));
+        node.run(new BackupRequest(Optional.empty(), BackupKey.read(copy).secret(), new BackupRequest.ConfirmKey()));
         assertThat(node.status().problems(0)).isEmpty();
     }
 

@@ -34,24 +34,24 @@ class DamageTest extends WithBackup {
         flip(flipped, 0.9);
         Files.delete(missing);
         node.execute(new Action.Remove(node.id(ANN, "A"), UidSet.of(1, 2, 4)));
-        assertThat(restoreFolder("A", Request.Place.IN_PLACE).problems())
+        assertThat(restoreFolder("A", BackupRequest.Place.IN_PLACE).problems())
                 .containsExactly(
                         ANN + ", A: UIDs 2 are not restored: " + backup.relativize(flipped) + " is missing or damaged",
                         ANN + ", A: UIDs 3 are not restored: " + backup.relativize(missing) + " is missing or damaged");
         assertThat(node.texts(ANN, "A")).containsExactly("1 before the damage", "4 whole", "5 in a missing pack");
-        assertThat(node.run(new Request.CheckAll()).problems()).hasSize(2);
+        assertThat(node.run(new BackupRequest.CheckAll()).problems()).hasSize(2);
     }
 
     @Test
     void aDrillFindsDamageAndTheNextBackupHealsIt() throws IOException {
         node.append(ANN, "A", "one");
         flip(pack(backUp(), "mail-1"), 0.1);
-        node.run(new Request.RunDrill());
+        node.run(new BackupRequest.RunDrill());
         assertThat(node.status().drillFailure()).contains("mail-1");
         assertThat(node.status().lastDrill()).isZero();
         Files.delete(pack(backUp(), "mail-1"));
         backUp();
-        assertThat(node.run(new Request.RunDrill()).messages()).isEqualTo(1);
+        assertThat(node.run(new BackupRequest.RunDrill()).messages()).isEqualTo(1);
         assertThat(node.status().drillFailure()).isEmpty();
     }
 
@@ -61,9 +61,9 @@ class DamageTest extends WithBackup {
         Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
         Point point = repository.point(backUp()).orElseThrow();
         try (OneNode other = new OneNode(dir.resolve("other"), ANN);
-                Snapshots source = new Snapshots(other)) {
+                HeldSnapshots source = new HeldSnapshots(other)) {
             other.append(ANN, "A", "two");
-            Report report = new Report();
+            ResultDraft report = new ResultDraft();
             new Drill(repository, new PackReader(repository), report).run(point, node.image(), source);
             assertThat(report.problems()).containsExactly(ANN + ", A: UIDs 1 differ from the live store");
         }
@@ -78,7 +78,7 @@ class DamageTest extends WithBackup {
         flip(backup.resolve(Repository.LABEL), 0);
         Files.delete(backup.resolve(Repository.CATALOG));
         Files.write(backup.resolve(Repository.CATALOG + ".copy"), new byte[0]);
-        Result result = restoreFolder("A", Request.Place.BESIDE);
+        BackupResult result = restoreFolder("A", BackupRequest.Place.BESIDE);
         assertThat(result.problems()).isEmpty();
         assertThat(result.messages()).isEqualTo(1);
     }
@@ -109,8 +109,8 @@ class DamageTest extends WithBackup {
                 .hasMessageStartingWith("a backup is running on old");
         Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
         Path left;
-        try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, new Report());
-                Snapshots stores = new Snapshots(node)) {
+        try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, new ResultDraft());
+                HeldSnapshots stores = new HeldSnapshots(node)) {
             left = pack(
                     run.write(new Point.Configuration(node.image(), Map.of()), stores.all())
                             .id(),

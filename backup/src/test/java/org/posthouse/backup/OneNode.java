@@ -26,6 +26,7 @@ import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.link.Link;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -43,7 +44,6 @@ import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.replication.LocalLog;
-import org.posthouse.wire.Link;
 
 /// A cluster of one node in this process: real decisions and stores, no replication and no links.
 final class OneNode implements BackupHost, AutoCloseable {
@@ -179,13 +179,15 @@ final class OneNode implements BackupHost, AutoCloseable {
         return all;
     }
 
-    Result run(Request.Job job) throws IOException {
-        return run(new Request(job));
+    BackupResult run(BackupRequest.Job job) throws IOException {
+        return run(new BackupRequest(job));
     }
 
-    Result run(Request request) throws IOException {
+    BackupResult run(BackupRequest request) throws IOException {
         now = now.plusSeconds(1);
-        return jobs.run(Json.MAPPER.readValue(Json.MAPPER.writeValueAsBytes(request), Request.class), new Report());
+        return jobs.run(
+                BackupJson.MAPPER.readValue(BackupJson.MAPPER.writeValueAsBytes(request), BackupRequest.class),
+                new ResultDraft());
     }
 
     BackupStatus status() {

@@ -44,12 +44,12 @@ class PublicRestoreTest extends WithBackup {
     @Test
     void aLostFolderComesBackAndGivesNoNumberAgain() throws IOException {
         fill();
-        assertThat(node.run(new Request.RunDrill()).problems()).isEmpty();
+        assertThat(node.run(new BackupRequest.RunDrill()).problems()).isEmpty();
         long given = uidNext(node);
         for (String machine : List.of("new", "newer")) {
             try (OneNode other = new OneNode(dir.resolve(machine))) {
                 other.now = node.now.plusSeconds(60L * machine.length());
-                other.run(named(new Request.RestoreCluster(NEWEST, false)));
+                other.run(named(new BackupRequest.RestoreCluster(NEWEST, false)));
                 long id = other.id(PUBLIC, "News");
                 assertThat(other.texts(PUBLIC, "News")).containsExactly("1 first", "2 second");
                 assertThat(other.store().annotations(id, ANN)).isEqualTo(SETTINGS);
@@ -67,20 +67,20 @@ class PublicRestoreTest extends WithBackup {
     @Test
     void aLiveFolderKeepsItsNumbersAndItsNewsgroup() throws IOException {
         fill();
-        node.run(new Request.RestoreFolders(NEWEST, Request.Place.IN_PLACE, "public:vs1", "", "News"));
+        node.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, "public:vs1", "", "News"));
         assertThat(node.texts(PUBLIC, "News")).containsExactly("1 first", "2 second", "3 after the backup");
-        node.run(new Request.RestoreFolders(NEWEST, Request.Place.BESIDE, "public:vs1", "", "News"));
+        node.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.BESIDE, "public:vs1", "", "News"));
         node.execute(new Action.Rename(PUBLIC, "News", "Renamed"));
-        node.run(new Request.RestoreFolders(NEWEST, Request.Place.IN_PLACE, "public:vs1", "", "News"));
+        node.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, "public:vs1", "", "News"));
         assertThat(node.store().mailboxes(PUBLIC))
                 .extracting(each -> node.store().annotations(each.id(), ANN))
                 .containsExactly(SETTINGS.subList(0, 1), SETTINGS, List.of(), List.of());
 
         node.execute(new Action.Remember(node.store().memoTable(ANN), new TreeMap<>(Map.of("vacation", ""))));
-        assertThatThrownBy(() ->
-                        node.run(new Request.RestoreFolders(NEWEST, Request.Place.IN_PLACE, ANN, "public:vs1", "")))
+        assertThatThrownBy(() -> node.run(
+                        new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, ANN, "public:vs1", "")))
                 .hasMessageContaining("only public folders");
-        restoreFolder("", Request.Place.IN_PLACE);
+        restoreFolder("", BackupRequest.Place.IN_PLACE);
         assertThat(node.store().memos(node.store().memoTable(ANN), "", "", 9)).containsEntry("vacation", "away");
     }
 }

@@ -35,9 +35,9 @@ class RestoreTest extends WithBackup {
         node.execute(new Action.StoreFlags(
                 node.id(ANN, "INBOX"), UidSet.of(1), Action.Change.ADD, Flags.of(Flags.FLAGGED), OptionalLong.empty()));
         backUp();
-        assertThat(node.run(new Request.RunDrill()).problems()).isEmpty();
+        assertThat(node.run(new BackupRequest.RunDrill()).problems()).isEmpty();
         try (OneNode other = new OneNode(dir.resolve("new"), ANN)) {
-            assertThat(other.run(named(new Request.RestoreCluster(NEWEST, false)))
+            assertThat(other.run(named(new BackupRequest.RestoreCluster(NEWEST, false)))
                             .problems())
                     .isEmpty();
             for (String user : List.of(ANN, BOB, Mailbox.SHARED, "quarantine")) {
@@ -63,12 +63,12 @@ class RestoreTest extends WithBackup {
             assertThat(other.image().registry().secrets()).containsExactly("sealed");
             assertThat(other.keys).isEqualTo(node.keys);
 
-            assertThatThrownBy(() -> other.run(named(new Request.RestoreCluster(NEWEST, false))))
+            assertThatThrownBy(() -> other.run(named(new BackupRequest.RestoreCluster(NEWEST, false))))
                     .hasMessageContaining("has mail");
             assertThatThrownBy(() -> other.run(named(SETUP))).hasMessageContaining("--take-over");
-            other.run(named(new Request.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
+            other.run(named(new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
             assertThatThrownBy(this::backUp).hasMessageContaining("another cluster");
-            other.run(new Request.RestoreServer(NEWEST, Request.Place.IN_PLACE, "sales"));
+            other.run(new BackupRequest.RestoreServer(NEWEST, BackupRequest.Place.IN_PLACE, "sales"));
             assertThat(other.seen(ANN)).isEqualTo(node.seen(ANN));
             assertThat(other.store().queued(0, 9)).hasSize(1);
         }
@@ -80,7 +80,7 @@ class RestoreTest extends WithBackup {
         node.append(BOB, "INBOX", "his");
         backUp();
         try (OneNode other = new OneNode(dir.resolve("new"))) {
-            Request restore = named(new Request.RestoreCluster(NEWEST, false));
+            BackupRequest restore = named(new BackupRequest.RestoreCluster(NEWEST, false));
             other.unreachable = BOB;
             assertThatThrownBy(() -> other.run(restore)).hasMessage("no owner");
             long done = other.id(ANN, "INBOX");
@@ -143,16 +143,17 @@ class RestoreTest extends WithBackup {
         node.execute(new Action.Delete(ANN, "Work/Taxes"));
         node.execute(new Action.Delete(ANN, "Work"));
         backUp();
-        assertThat(node.run(new Request.ListFolders(ANN)).folders())
-                .extracting(Result.Folder::name)
+        assertThat(node.run(new BackupRequest.ListFolders(ANN)).folders())
+                .extracting(BackupResult.Folder::name)
                 .contains("Work/Taxes");
-        assertThatThrownBy(() -> restoreFolder("Work/Tax", Request.Place.AUTOMATIC))
+        assertThatThrownBy(() -> restoreFolder("Work/Tax", BackupRequest.Place.AUTOMATIC))
                 .hasMessageContaining("backup list");
 
-        restoreFolder("work/taxes/", Request.Place.AUTOMATIC);
-        node.run(new Request.RestoreFolders(first, Request.Place.AUTOMATIC, ANN, "", "Work"));
+        restoreFolder("work/taxes/", BackupRequest.Place.AUTOMATIC);
+        node.run(new BackupRequest.RestoreFolders(first, BackupRequest.Place.AUTOMATIC, ANN, "", "Work"));
         assertThat(node.texts(ANN, "Work/Taxes")).containsExactly("1 first", "2 second");
-        assertThat(node.texts(ANN, Restoring.below(Request.Place.BESIDE, true, points().getFirst()) + "Work/Taxes"))
+        assertThat(node.texts(
+                        ANN, Restoring.below(BackupRequest.Place.BESIDE, true, points().getFirst()) + "Work/Taxes"))
                 .containsExactly("1 first");
     }
 
@@ -165,7 +166,7 @@ class RestoreTest extends WithBackup {
         node.append(ANN, "INBOX", "newer", "$Work");
         node.execute(new Action.Remove(node.id(ANN, "INBOX"), UidSet.of(1, 3)));
         long validity = node.store().status(node.id(ANN, "INBOX")).uidValidity();
-        restoreFolder("", Request.Place.IN_PLACE);
+        restoreFolder("", BackupRequest.Place.IN_PLACE);
         assertThat(node.texts(ANN, "INBOX")).containsExactly("1 lost", "2 kept", "4 newer");
         assertThat(node.rows(ANN, "INBOX").getLast().flags().keywords()).containsExactly("$Work");
         assertThat(node.store().status(node.id(ANN, "INBOX")).uidValidity()).isGreaterThan(validity);
@@ -182,7 +183,8 @@ class RestoreTest extends WithBackup {
                     node.beforeEachRequest = () -> {};
                     node.execute(new Action.Delete(ANN, staging.name()));
                 });
-        assertThatThrownBy(() -> restoreFolder("INBOX", Request.Place.IN_PLACE)).hasMessageContaining("again");
+        assertThatThrownBy(() -> restoreFolder("INBOX", BackupRequest.Place.IN_PLACE))
+                .hasMessageContaining("again");
         assertThat(node.rows(ANN, "INBOX")).hasSize(2);
     }
 
@@ -191,8 +193,9 @@ class RestoreTest extends WithBackup {
         node.append(ANN, "INBOX", "private");
         backUp();
         node.apply(new Event.UserPut(new DirectoryImage.User(ANN, "h", "vs1", true, 0, ANN + "#99")));
-        assertThatThrownBy(() -> restoreFolder("", Request.Place.AUTOMATIC)).hasMessageContaining("--into");
-        node.run(new Request.RestoreFolders(NEWEST, Request.Place.AUTOMATIC, ANN, BOB, ""));
+        assertThatThrownBy(() -> restoreFolder("", BackupRequest.Place.AUTOMATIC))
+                .hasMessageContaining("--into");
+        node.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.AUTOMATIC, ANN, BOB, ""));
         assertThat(node.texts(BOB, "INBOX")).containsExactly("1 private");
     }
 
@@ -211,8 +214,8 @@ class RestoreTest extends WithBackup {
         assertThat(node.texts(ANN, "INBOX")).hasSize(2).endsWith("3 " + wanted);
     }
 
-    private Result find(String words, String... picked) throws IOException {
-        return node.run(
-                new Request.RestoreMessages(NEWEST, Request.Place.AUTOMATIC, ANN, "", List.of(words), List.of(picked)));
+    private BackupResult find(String words, String... picked) throws IOException {
+        return node.run(new BackupRequest.RestoreMessages(
+                NEWEST, BackupRequest.Place.AUTOMATIC, ANN, "", List.of(words), List.of(picked)));
     }
 }

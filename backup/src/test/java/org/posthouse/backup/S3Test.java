@@ -73,7 +73,7 @@ class S3Test extends WithBackup {
     void errorsAndSilenceAreTriedAgainButNotForEver() throws IOException {
         node.append(ANN, "A", "one");
         try (FakeBucket bucket = new FakeBucket();
-                Snapshots stores = new Snapshots(node)) {
+                HeldSnapshots stores = new HeldSnapshots(node)) {
             Queue<Integer> faults = new ConcurrentLinkedQueue<>(List.of(500, 503, FakeBucket.SILENCE));
             bucket.faults = _ -> Objects.requireNonNullElse(faults.poll(), 0);
             Path file = Files.writeString(dir.resolve("object"), "text");
@@ -83,7 +83,7 @@ class S3Test extends WithBackup {
             Repository repository =
                     new Repository(new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO), KEY, dir);
             bucket.faults = request -> request.contains("/mail-") ? 503 : 0;
-            try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, new Report())) {
+            try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, new ResultDraft())) {
                 assertThatThrownBy(() -> run.write(new Point.Configuration(node.image(), Map.of()), stores.all()))
                         .hasMessageContaining("503: Trouble");
             }
@@ -94,7 +94,7 @@ class S3Test extends WithBackup {
     @Test
     void aListThatEndsEarlyDeletesNothingThatIsNeeded() throws IOException {
         try (FakeBucket bucket = new FakeBucket()) {
-            node.run(new Request(Optional.of(bucket.target()), "", SETUP));
+            node.run(new BackupRequest(Optional.of(bucket.target()), "", SETUP));
             assertThat(node.image().toString()).doesNotContain("hush", KEY.secret());
             node.append(ANN, "A", "one");
             String first = backUp();
@@ -102,13 +102,13 @@ class S3Test extends WithBackup {
             assertThat(bucket.objects.keySet())
                     .filteredOn(key -> key.contains("/mail-"))
                     .hasSize(1);
-            node.run(new Request.Forget(first));
+            node.run(new BackupRequest.Forget(first));
             node.execute(new Action.Delete(ANN, "A"));
             node.now = node.now.plus(Duration.ofDays(3));
             bucket.listsNothing = true;
             backUp();
             assertThat(bucket.objects).doesNotContainKey("our backups/" + Repository.pointName(first));
-            restoreFolder("A", Request.Place.AUTOMATIC);
+            restoreFolder("A", BackupRequest.Place.AUTOMATIC);
             assertThat(node.texts(ANN, "A")).containsExactly("1 one");
         }
     }

@@ -16,7 +16,8 @@ abstract class WithBackup {
     static final String BOB = OneNode.BOB;
     static final long NEWEST = Long.MAX_VALUE;
     static final BackupKey KEY = BackupKey.generate();
-    static final Request.Setup SETUP = new Request.Setup(Optional.empty(), Optional.empty(), Optional.empty(), false);
+    static final BackupRequest.Setup SETUP =
+            new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     @TempDir
     Path dir;
@@ -37,17 +38,17 @@ abstract class WithBackup {
     }
 
     /// With the folder and the key given.
-    Request named(Request.Job job) throws IOException {
-        return new Request(Optional.of(Target.at(backup.toString())), KEY.secret(), job);
+    BackupRequest named(BackupRequest.Job job) throws IOException {
+        return new BackupRequest(Optional.of(Target.at(backup.toString())), KEY.secret(), job);
     }
 
     String backUp() throws IOException {
-        return node.run(new Request.Run()).point();
+        return node.run(new BackupRequest.Run()).point();
     }
 
     List<String> points() throws IOException {
-        return node.run(new Request.ListPoints()).points().stream()
-                .map(Result.Summary::id)
+        return node.run(new BackupRequest.ListPoints()).points().stream()
+                .map(BackupResult.Summary::id)
                 .toList();
     }
 
@@ -55,8 +56,8 @@ abstract class WithBackup {
         return backup.resolve("packs/" + point + "/" + name + ".tar.gz.age");
     }
 
-    Result restoreFolder(String name, Request.Place place) throws IOException {
-        return node.run(new Request.RestoreFolders(NEWEST, place, ANN, "", name));
+    BackupResult restoreFolder(String name, BackupRequest.Place place) throws IOException {
+        return node.run(new BackupRequest.RestoreFolders(NEWEST, place, ANN, "", name));
     }
 
     /// Text that hardly compresses.

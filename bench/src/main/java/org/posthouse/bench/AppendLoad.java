@@ -10,11 +10,11 @@ final class AppendLoad implements Workload {
     private static final Duration WARM_UP = Duration.ofSeconds(3);
 
     private final int connections;
-    private final Mold mold;
+    private final MessageTemplate template;
 
-    AppendLoad(int connections, Mold mold) {
+    AppendLoad(int connections, MessageTemplate template) {
         this.connections = connections;
-        this.mold = mold;
+        this.template = template;
     }
 
     @Override
@@ -33,12 +33,12 @@ final class AppendLoad implements Workload {
     }
 
     @Override
-    public void prepare(Target target) throws IOException {
+    public void prepare(MeasuredServer target) throws IOException {
         var _ = append(target, WARM_UP);
     }
 
     @Override
-    public Measured turn(Target target, Duration duration) throws IOException {
+    public Measured turn(MeasuredServer target, Duration duration) throws IOException {
         long before = target.messages();
         Measured measured = append(target, duration);
         long readable = target.messages() - before;
@@ -49,19 +49,19 @@ final class AppendLoad implements Workload {
         return measured;
     }
 
-    private Measured append(Target target, Duration duration) throws IOException {
+    private Measured append(MeasuredServer target, Duration duration) throws IOException {
         return Crowd.run(
                 connections,
-                k -> new Appender(target.imap(k, target.user(k)), "INBOX", mold),
+                k -> new Appender(target.imap(k, target.user(k)), "INBOX", template),
                 duration,
                 Long.MAX_VALUE);
     }
 
     /// Appends to one mailbox.
-    record Appender(ImapClient client, String mailbox, Mold mold) implements Crowd.Member {
+    record Appender(ImapClient client, String mailbox, MessageTemplate template) implements Crowd.Member {
         @Override
         public void act() throws IOException {
-            var _ = client.append(mailbox, "", mold.message());
+            var _ = client.append(mailbox, "", template.message());
         }
 
         @Override

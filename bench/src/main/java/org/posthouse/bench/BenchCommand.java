@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.posthouse.testkit.Dovecot;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,14 +25,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         subcommands = {
-            ImapCommand.class,
-            Pop3Command.class,
-            NewsCommand.class,
-            BackupCommand.class,
-            ImportCommand.class,
-            RelayCommand.class,
-            ScanCommand.class,
-            TransportCommand.class
+            ImapBench.class,
+            Pop3Bench.class,
+            NewsBench.class,
+            BackupBench.class,
+            ImportBench.class,
+            FrontEndBench.class,
+            ScanBench.class,
+            TransportBench.class
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
@@ -195,25 +195,25 @@ public final class BenchCommand implements Callable<Integer> {
         out.printf(
                 "Posthouse bench: messages of %,d bytes, %d users, turns of %d s, %d of each, after warming up%n",
                 sizeBytes, users, seconds, rounds);
-        out.print(Machine.conditions(parent, Duration.ofSeconds(2)));
+        out.print(Conditions.conditions(parent, Duration.ofSeconds(2)));
         out.flush();
         try (Peer peer = peer(out)) {
             if (imap != null) {
                 match(out, Optional.of(given("server", smtp, lmtp, imap, user, password)), peer.target());
                 return 0;
             }
-            Optional<String> missing = clusters == Clusters.NONE ? Optional.empty() : SampleCluster.missing();
+            Optional<String> missing = clusters == Clusters.NONE ? Optional.empty() : RunningSample.missing();
             if (missing.isPresent()) {
                 out.println("No sample cluster is measured: " + missing.get() + ".");
                 out.flush();
                 return 1;
             }
             if (clusters == Clusters.BOTH || clusters == Clusters.SINGLE) {
-                sample(out, "unreplicated", SampleCluster.Layout.single(), 0, peer.target());
+                sample(out, "unreplicated", RunningSample.Layout.single(), 0, peer.target());
             }
             if (clusters == Clusters.BOTH || clusters == Clusters.REPLICATED) {
-                SampleCluster.Layout optimised =
-                        SampleCluster.Layout.standard().with("POSTHOUSE_NODE_JAVA_OPTS", OPTIMISED);
+                RunningSample.Layout optimised =
+                        RunningSample.Layout.standard().with("POSTHOUSE_NODE_JAVA_OPTS", OPTIMISED);
                 sample(out, "replicated", optimised, warmUpSeconds, peer.target());
             }
             if (clusters == Clusters.NONE) {
@@ -223,12 +223,13 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private void sample(PrintWriter out, String name, SampleCluster.Layout standard, int warmUp, Optional<Target> peer)
+    private void sample(
+            PrintWriter out, String name, RunningSample.Layout standard, int warmUp, Optional<MeasuredServer> peer)
             throws IOException {
-        SampleCluster.Layout layout = new SampleCluster.Layout(
+        RunningSample.Layout layout = new RunningSample.Layout(
                 standard.nodes(), standard.virtualServers(), standard.frontEnds(), users, standard.environment());
         Path folder = Files.createTempDirectory(parent, "posthouse-bench");
-        try (SampleCluster cluster = SampleCluster.start(folder, layout)) {
+        try (RunningSample cluster = RunningSample.start(folder, layout)) {
             int doors = Math.max(1, layout.frontEnds());
             out.printf(
                     "%n%s: %d nodes, %d virtual servers, %d front ends on this machine%n",
@@ -239,41 +240,43 @@ public final class BenchCommand implements Callable<Integer> {
                 smtpDoors.add(cluster.smtp(k));
                 imapDoors.add(cluster.imap(k));
             }
-            List<String> addresses = Target.users("user%d@example.org", users);
-            Target target = new Target(name, Protocol.SMTP, smtpDoors, imapDoors, addresses, SampleCluster.PASSWORD);
+            List<String> addresses = MeasuredServer.users("user%d@example.org", users);
+            MeasuredServer target =
+                    new MeasuredServer(name, Protocol.SMTP, smtpDoors, imapDoors, addresses, RunningSample.PASSWORD);
             if (warmUp > 0) {
                 out.printf("  warming up for %d s%n", warmUp);
                 out.flush();
-                var _ = new DeliveryLoad(WARM_UP_CONNECTIONS, new Mold(sizeBytes))
+                var _ = new DeliveryLoad(WARM_UP_CONNECTIONS, new MessageTemplate(sizeBytes))
                         .turn(target, Duration.ofSeconds(warmUp));
             }
             match(out, Optional.of(target), peer);
         }
     }
 
-    private void match(PrintWriter out, Optional<Target> target, Optional<Target> peer) throws IOException {
-        List<Target> targets = new ArrayList<>();
+    private void match(PrintWriter out, Optional<MeasuredServer> target, Optional<MeasuredServer> peer)
+            throws IOException {
+        List<MeasuredServer> targets = new ArrayList<>();
         target.ifPresent(targets::add);
         peer.ifPresent(targets::add);
         if (targets.isEmpty()) {
             out.println("Nothing to measure: --clusters NONE needs --with-dovecot or --peer-imap.");
             return;
         }
-        Mold mold = new Mold(sizeBytes);
+        MessageTemplate template = new MessageTemplate(sizeBytes);
         List<Workload> workloads = new ArrayList<>();
         for (int each : connections) {
             if (parts.contains(Part.DELIVERY)) {
-                workloads.add(new DeliveryLoad(each, mold));
+                workloads.add(new DeliveryLoad(each, template));
             }
         }
         for (int each : connections) {
             if (parts.contains(Part.APPEND)) {
-                workloads.add(new AppendLoad(each, mold));
+                workloads.add(new AppendLoad(each, template));
             }
         }
         if (parts.contains(Part.FETCH)) {
-            workloads.add(new FetchLoad(false, fetched, mold));
-            workloads.add(new FetchLoad(true, fetched, mold));
+            workloads.add(new FetchLoad(false, fetched, template));
+            workloads.add(new FetchLoad(true, fetched, template));
         }
         new Match(targets, Duration.ofSeconds(seconds), rounds, out).run(workloads);
     }
@@ -295,17 +298,17 @@ public final class BenchCommand implements Callable<Integer> {
         out.println(
                 "  peer     Dovecot " + Dovecot.version() + ", mdbox, LMTP and IMAP, settings of storage untouched");
         out.flush();
-        Target target = new Target(
+        MeasuredServer target = new MeasuredServer(
                 "dovecot",
                 Protocol.LMTP,
                 List.of(dovecot.lmtp()),
                 List.of(dovecot.imap()),
-                Target.users("user%d@example.org", users),
+                MeasuredServer.users("user%d@example.org", users),
                 Dovecot.PASSWORD);
         return new Peer(Optional.of(target), Optional.of(dovecot));
     }
 
-    private Target given(
+    private MeasuredServer given(
             String name,
             InetSocketAddress smtpDoor,
             InetSocketAddress lmtpDoor,
@@ -316,16 +319,16 @@ public final class BenchCommand implements Callable<Integer> {
         if (smtpDoor == null && lmtpDoor == null) {
             throw new IOException("where the " + name + " takes mail is not given: by SMTP or LMTP");
         }
-        return new Target(
+        return new MeasuredServer(
                 name,
                 lmtpDoor == null ? Protocol.SMTP : Protocol.LMTP,
                 List.of(lmtpDoor == null ? smtpDoor : lmtpDoor),
                 List.of(imapDoor),
-                Target.users(pattern, users),
+                MeasuredServer.users(pattern, users),
                 theirPassword);
     }
 
-    private record Peer(Optional<Target> target, Optional<Dovecot> dovecot) implements AutoCloseable {
+    private record Peer(Optional<MeasuredServer> target, Optional<Dovecot> dovecot) implements AutoCloseable {
         @Override
         public void close() throws IOException {
             if (dovecot.isPresent()) {

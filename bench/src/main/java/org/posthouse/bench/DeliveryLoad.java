@@ -11,11 +11,11 @@ final class DeliveryLoad implements Workload {
     private static final String SENDER = "bench@example.org";
 
     private final int connections;
-    private final Mold mold;
+    private final MessageTemplate template;
 
-    DeliveryLoad(int connections, Mold mold) {
+    DeliveryLoad(int connections, MessageTemplate template) {
         this.connections = connections;
-        this.mold = mold;
+        this.template = template;
     }
 
     @Override
@@ -34,12 +34,12 @@ final class DeliveryLoad implements Workload {
     }
 
     @Override
-    public void prepare(Target target) throws IOException {
+    public void prepare(MeasuredServer target) throws IOException {
         var _ = deliver(target, WARM_UP);
     }
 
     @Override
-    public Measured turn(Target target, Duration duration) throws IOException {
+    public Measured turn(MeasuredServer target, Duration duration) throws IOException {
         long before = target.messages();
         Measured measured = deliver(target, duration);
         long readable = target.messages() - before;
@@ -50,7 +50,7 @@ final class DeliveryLoad implements Workload {
         return measured;
     }
 
-    private Measured deliver(Target target, Duration duration) throws IOException {
+    private Measured deliver(MeasuredServer target, Duration duration) throws IOException {
         return Crowd.run(connections, k -> new Sender(target.delivery(k), target.user(k)), duration, Long.MAX_VALUE);
     }
 
@@ -65,7 +65,7 @@ final class DeliveryLoad implements Workload {
 
         @Override
         public void act() throws IOException {
-            var _ = client.deliver(SENDER, user, mold.message());
+            var _ = client.deliver(SENDER, user, template.message());
         }
 
         @Override

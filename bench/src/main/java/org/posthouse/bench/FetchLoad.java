@@ -15,12 +15,12 @@ final class FetchLoad implements Workload {
 
     private final boolean bodies;
     private final int messages;
-    private final Mold mold;
+    private final MessageTemplate template;
 
-    FetchLoad(boolean bodies, int messages, Mold mold) {
+    FetchLoad(boolean bodies, int messages, MessageTemplate template) {
         this.bodies = bodies;
         this.messages = messages;
-        this.mold = mold;
+        this.template = template;
     }
 
     @Override
@@ -39,7 +39,7 @@ final class FetchLoad implements Workload {
     }
 
     @Override
-    public void prepare(Target target) throws IOException {
+    public void prepare(MeasuredServer target) throws IOException {
         String user = target.user(0);
         try (ImapClient client = target.imap(0, user)) {
             List<ImapClient.Response> listed = client.command("LIST \"\" " + MAILBOX);
@@ -50,7 +50,7 @@ final class FetchLoad implements Workload {
             if (missing > 0) {
                 var _ = Crowd.run(
                         FILLERS,
-                        k -> new AppendLoad.Appender(target.imap(k, user), MAILBOX, mold),
+                        k -> new AppendLoad.Appender(target.imap(k, user), MAILBOX, template),
                         FILL_LIMIT,
                         missing);
             }
@@ -61,7 +61,7 @@ final class FetchLoad implements Workload {
     }
 
     @Override
-    public Measured turn(Target target, Duration duration) throws IOException {
+    public Measured turn(MeasuredServer target, Duration duration) throws IOException {
         try (ImapClient client = target.imap(0, target.user(0))) {
             var _ = client.select(MAILBOX);
             Histogram latencies = Crowd.histogram();

@@ -56,7 +56,8 @@ final class IdleMemory {
     ///
     /// @param count of connections in each batch
     /// @param processes of the server, as of the call
-    static void measure(PrintWriter out, Target target, int count, Supplier<List<Long>> processes) throws IOException {
+    static void measure(PrintWriter out, MeasuredServer target, int count, Supplier<List<Long>> processes)
+            throws IOException {
         if (count == 0 || processes.get().isEmpty()) {
             return;
         }

@@ -17,7 +17,7 @@ record ImapLoad(String name, int connections, Filling fills, String selects, Dur
     /// Fills mailboxes.
     @FunctionalInterface
     interface Filling {
-        void fill(Target target) throws IOException;
+        void fill(MeasuredServer target) throws IOException;
     }
 
     /// Does it once.
@@ -29,14 +29,14 @@ record ImapLoad(String name, int connections, Filling fills, String selects, Dur
 
     /// One client's connection.
     static final class Connection implements Crowd.Member {
-        private final Target target;
+        private final MeasuredServer target;
         private final int number;
         private final ImapLoad load;
         private RawImap client;
         private int round;
         private long asideNanos;
 
-        Connection(Target target, int number, ImapLoad load) throws IOException {
+        Connection(MeasuredServer target, int number, ImapLoad load) throws IOException {
             this.target = target;
             this.number = number;
             this.load = load;
@@ -80,7 +80,7 @@ record ImapLoad(String name, int connections, Filling fills, String selects, Dur
         }
     }
 
-    static RawImap open(Target target, int number) throws IOException {
+    static RawImap open(MeasuredServer target, int number) throws IOException {
         InetSocketAddress door = target.imaps().get(number % target.imaps().size());
         return RawImap.login(door, target.user(number), target.password(), LIMIT);
     }
@@ -91,13 +91,13 @@ record ImapLoad(String name, int connections, Filling fills, String selects, Dur
     }
 
     @Override
-    public void prepare(Target target) throws IOException {
+    public void prepare(MeasuredServer target) throws IOException {
         fills.fill(target);
         var _ = turn(target, warmUp);
     }
 
     @Override
-    public Measured turn(Target target, Duration duration) throws IOException {
+    public Measured turn(MeasuredServer target, Duration duration) throws IOException {
         return Crowd.run(connections, k -> new Connection(target, k, this), duration, Long.MAX_VALUE);
     }
 }

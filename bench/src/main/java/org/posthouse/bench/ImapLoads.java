@@ -95,7 +95,7 @@ final class ImapLoads {
                 new ImapLoad("mixed", CROWD, inboxes, "INBOX", warmUp, this::mixed));
     }
 
-    private void fillMany(Target target) throws IOException {
+    private void fillMany(MeasuredServer target) throws IOException {
         fill(target, 0, MANY, messages, letters);
     }
 
@@ -138,7 +138,7 @@ final class ImapLoads {
     }
 
     /// Appends what is missing. A user's mailboxes stay from line to line.
-    static void fill(Target target, int user, String mailbox, int count, Letters from) throws IOException {
+    static void fill(MeasuredServer target, int user, String mailbox, int count, Letters from) throws IOException {
         long missing;
         try (var client = target.imap(user, target.user(user))) {
             if (client.command("LIST \"\" " + mailbox).stream()
@@ -151,7 +151,7 @@ final class ImapLoads {
         if (missing > 0) {
             ImapLoad appending = new ImapLoad(
                     "fill", FILLERS, NOTHING, "", Duration.ZERO, (client, _) -> client.run(from.append(mailbox)));
-            Target alone = new Target(
+            MeasuredServer alone = new MeasuredServer(
                     target.name(),
                     target.protocol(),
                     target.deliveries(),
@@ -163,7 +163,7 @@ final class ImapLoads {
     }
 
     /// Opens as many connections as told, spread over all users, and leaves them in IDLE on INBOX.
-    static List<RawImap> idlers(Target target, int count) throws IOException {
+    static List<RawImap> idlers(MeasuredServer target, int count) throws IOException {
         List<RawImap> idlers = new ArrayList<>();
         for (int k = 0; k < count; k++) {
             RawImap client = ImapLoad.open(target, k);

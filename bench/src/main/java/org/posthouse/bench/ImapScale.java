@@ -63,7 +63,7 @@ final class ImapScale {
     }
 
     /// By copying: to append so many would take an hour.
-    private void fillHuge(Target target) throws IOException {
+    private void fillHuge(MeasuredServer target) throws IOException {
         if (messages(target, HUGE) > 0) {
             return;
         }
@@ -77,7 +77,7 @@ final class ImapScale {
         }
     }
 
-    private static long messages(Target target, String mailbox) throws IOException {
+    private static long messages(MeasuredServer target, String mailbox) throws IOException {
         try (var client = target.imap(0, target.user(0))) {
             boolean there = client.command("LIST \"\" " + mailbox).stream()
                     .anyMatch(answer -> answer.name().equals("LIST"));
@@ -85,7 +85,7 @@ final class ImapScale {
         }
     }
 
-    private void fillTree(Target target) throws IOException {
+    private void fillTree(MeasuredServer target) throws IOException {
         try (var client = target.imap(0, target.user(0))) {
             boolean there = client.command("LIST \"\" " + TREE + "/b0").stream()
                     .anyMatch(answer -> answer.name().equals("LIST"));

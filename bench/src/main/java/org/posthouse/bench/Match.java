@@ -12,12 +12,12 @@ import java.util.Map;
 /// One or two servers under the same workloads, in turns (A B A B), so that what else the machine does in the
 /// meantime hits both.
 final class Match {
-    private final List<Target> targets;
+    private final List<MeasuredServer> targets;
     private final Duration turn;
     private final int rounds;
     private final PrintWriter out;
 
-    Match(List<Target> targets, Duration turn, int rounds, PrintWriter out) {
+    Match(List<MeasuredServer> targets, Duration turn, int rounds, PrintWriter out) {
         this.targets = targets;
         this.turn = turn;
         this.rounds = rounds;
@@ -36,7 +36,7 @@ final class Match {
     }
 
     private List<Measured> measure(Workload workload) throws IOException {
-        for (Target target : targets) {
+        for (MeasuredServer target : targets) {
             workload.prepare(target);
         }
         List<Measured> sums = new ArrayList<>();
@@ -59,7 +59,7 @@ final class Match {
                         workload.unit().label(),
                         measured.millisAt(50),
                         measured.millisAt(99),
-                        Machine.loadAverage());
+                        Conditions.loadAverage());
                 out.flush();
             }
         }
@@ -68,7 +68,7 @@ final class Match {
 
     private Table table(Map<Workload, List<Measured>> results) {
         List<String> headings = new ArrayList<>(List.of("workload", "connections"));
-        for (Target target : targets) {
+        for (MeasuredServer target : targets) {
             headings.addAll(List.of(target.name(), "", "p50 ms", "p99 ms"));
         }
         if (targets.size() == 2) {

@@ -144,7 +144,7 @@ final class RelayCosts {
                         cost.things,
                         cost.millis * line.scale / cost.things,
                         line.unit,
-                        Machine.loadAverage());
+                        Conditions.loadAverage());
                 out.flush();
             }
         }

@@ -15,8 +15,8 @@ import org.HdrHistogram.Histogram;
 /// @param bytesMin that the replies must have
 record SessionLoad(
         String name,
-        Map<Target, InetSocketAddress> ports,
-        Function<Target, List<String>> login,
+        Map<MeasuredServer, InetSocketAddress> ports,
+        Function<MeasuredServer, List<String>> login,
         boolean whole,
         long bytesMin,
         Duration warmUp,
@@ -39,12 +39,12 @@ record SessionLoad(
     }
 
     @Override
-    public void prepare(Target target) throws IOException {
+    public void prepare(MeasuredServer target) throws IOException {
         var _ = turn(target, warmUp);
     }
 
     @Override
-    public Measured turn(Target target, Duration duration) throws IOException {
+    public Measured turn(MeasuredServer target, Duration duration) throws IOException {
         Histogram latencies = Crowd.histogram();
         long nanos = 0;
         long end = System.nanoTime() + duration.toNanos();
@@ -56,7 +56,7 @@ record SessionLoad(
         return new Measured(latencies.getTotalCount(), nanos, latencies);
     }
 
-    private long session(Target target) throws IOException {
+    private long session(MeasuredServer target) throws IOException {
         try (RawLines client = new RawLines()) {
             long connected = System.nanoTime();
             client.login(ports.get(target), login.apply(target));

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// Switches the text index of a sample cluster's one virtual server, as an operator would. Clients lose their
 /// connections.
@@ -17,24 +17,24 @@ final class TextIndexSwitch {
     private static final Duration CAUGHT_UP_WITHIN = Duration.ofMinutes(5);
     private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final SampleCluster cluster;
-    private final Target ours;
+    private final RunningSample cluster;
+    private final MeasuredServer ours;
 
     /// @param ours the cluster as a target; others are left as they are
-    TextIndexSwitch(SampleCluster cluster, Target ours) {
+    TextIndexSwitch(RunningSample cluster, MeasuredServer ours) {
         this.cluster = cluster;
         this.ours = ours;
     }
 
     /// Deletes the index.
-    void off(Target target) throws IOException {
+    void off(MeasuredServer target) throws IOException {
         if (target.equals(ours)) {
             set("off");
         }
     }
 
     /// Has it made anew, and returns when the node's log says that it has caught up.
-    void on(Target target) throws IOException {
+    void on(MeasuredServer target) throws IOException {
         if (!target.equals(ours)) {
             return;
         }

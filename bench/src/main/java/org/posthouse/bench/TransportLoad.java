@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 
 /// Messages through a server's queue to a [Sink]. A turn lasts until the last one that was taken has arrived there.
@@ -66,15 +66,15 @@ record TransportLoad(Kind kind, int connections, int sizeBytes, Sink sink) {
                 ? "user1@example.org"
                 : server.users().get(k % server.users().size());
         if (!server.users().isEmpty()) {
-            client.login(user, SampleCluster.PASSWORD);
+            client.login(user, RunningSample.PASSWORD);
         }
         String from = kind == Kind.OUTGOING ? user : "stranger@far.example";
         String to = "to" + k + "@" + (kind == Kind.OUTGOING ? "far.example" : BEHIND);
-        Mold mold = new Mold(sizeBytes, from);
+        MessageTemplate template = new MessageTemplate(sizeBytes, from);
         return new Crowd.Member() {
             @Override
             public void act() throws IOException {
-                var _ = client.deliver(from, to, mold.message());
+                var _ = client.deliver(from, to, template.message());
             }
 
             @Override

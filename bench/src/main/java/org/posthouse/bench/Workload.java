@@ -15,11 +15,11 @@ interface Workload {
     Measured.Unit unit();
 
     /// Brings the server into the state that the turns need, and warms it up; not measured.
-    void prepare(Target target) throws IOException;
+    void prepare(MeasuredServer target) throws IOException;
 
     /// One turn.
     ///
     /// @param duration about how long it should take
     /// @throws IOException if the server failed, or what it acknowledged cannot be read
-    Measured turn(Target target, Duration duration) throws IOException;
+    Measured turn(MeasuredServer target, Duration duration) throws IOException;
 }

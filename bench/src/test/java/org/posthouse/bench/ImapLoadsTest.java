@@ -39,12 +39,12 @@ class ImapLoadsTest {
         lines.removeIf(line -> line.name().contains("5 MB"));
         lines.addAll(new ImapScale(20, new Letters(500), Duration.ZERO).all());
         try (Dovecot dovecot = Dovecot.start(Path.of("/tmp"), "mail_fsync = never\n")) {
-            Target target = new Target(
+            MeasuredServer target = new MeasuredServer(
                     "dovecot",
                     Protocol.LMTP,
                     List.of(),
                     List.of(dovecot.imap()),
-                    Target.users("user%d@example.org", 2),
+                    MeasuredServer.users("user%d@example.org", 2),
                     Dovecot.PASSWORD);
             new Match(List.of(target), Duration.ofMillis(50), 1, new PrintWriter(printed)).run(lines);
             assertThat(dovecot.processes()).hasSizeGreaterThan(1);

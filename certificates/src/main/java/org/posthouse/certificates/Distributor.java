@@ -14,11 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
 
-/// Brings the certificate and the answers to HTTP-01 to the front ends ([Receiver]), and the certificate to this
+/// Brings the certificate and the answers to HTTP-01 to the front ends ([CertificateReceiver]), and the certificate to
+// this
 /// node's own ports. Every node does, so a front end needs a link to any one.
 public final class Distributor {
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(5);
@@ -27,7 +28,7 @@ public final class Distributor {
     private static final long ABSENT_MILLIS = 30_000;
 
     private final Source source;
-    private final Keys keys;
+    private final CertificateKeys keys;
     private final Path file;
     private final InstantSource clock;
     private final Map<Link, Long> delivered = new HashMap<>(); // revisions
@@ -51,7 +52,7 @@ public final class Distributor {
     }
 
     /// @param tls this node's folder of certificates
-    public Distributor(Source source, Keys keys, Path tls, InstantSource clock) {
+    public Distributor(Source source, CertificateKeys keys, Path tls, InstantSource clock) {
         this.source = source;
         this.keys = keys;
         this.file = tls.resolve(TlsIdentity.ACME_FILE);
@@ -84,7 +85,8 @@ public final class Distributor {
                 if (image.certificates()
                         .refusal(link.peer(), link.certificate().fingerprint())
                         .isEmpty()) {
-                    var _ = link.call(Receiver.opening(image.version(), acme), pem.getBytes(US_ASCII), CALL_DEADLINE);
+                    var _ = link.call(
+                            CertificateReceiver.opening(image.version(), acme), pem.getBytes(US_ASCII), CALL_DEADLINE);
                     delivered.put(link, acme.revision());
                 }
             } catch (IOException e) {
@@ -93,7 +95,7 @@ public final class Distributor {
                         + (old ? "it has to be restarted with this release" : e.getMessage()));
             }
         }
-        Receiver.store(file, pem);
+        CertificateReceiver.store(file, pem);
         stored = acme.revision();
         if (!failures.isEmpty()) {
             throw new IOException(String.join("; ", failures));

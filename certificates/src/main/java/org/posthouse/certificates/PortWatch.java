@@ -5,16 +5,16 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 import org.posthouse.wire.Balancers;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
 import org.posthouse.wire.TlsIdentity;
 
 /// Looks at what this process' ports show, when its certificate has changed and every five minutes, and tells the
 /// nodes ([PortTable]). For one thread.
 
 public final class PortWatch {
-    private static final long EVERY_MILLIS = 5 * Schedule.MINUTE;
+    private static final long EVERY_MILLIS = 5 * RenewalSchedule.MINUTE;
     private static final long AFTER_ERROR_MILLIS = 15_000;
 
     private final TlsIdentity identity;

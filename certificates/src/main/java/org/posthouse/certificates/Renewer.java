@@ -43,10 +43,10 @@ import org.slf4j.LoggerFactory;
 /// before it is done, so the process may end at any moment. For one thread.
 public final class Renewer {
     private static final Logger LOG = LoggerFactory.getLogger(Renewer.class);
-    private static final long POLLING_MAX = 5 * Schedule.MINUTE;
+    private static final long POLLING_MAX = 5 * RenewalSchedule.MINUTE;
 
     private final Cluster cluster;
-    private final Keys keys;
+    private final CertificateKeys keys;
     private final Network network;
     private final MailDns dns;
     private final DnsHook hook;
@@ -87,7 +87,8 @@ public final class Renewer {
         }
     }
 
-    public Renewer(Cluster cluster, Keys keys, Network network, MailDns dns, DnsHook hook, InstantSource clock) {
+    public Renewer(
+            Cluster cluster, CertificateKeys keys, Network network, MailDns dns, DnsHook hook, InstantSource clock) {
         this.cluster = cluster;
         this.keys = keys;
         this.network = network;
@@ -113,7 +114,7 @@ public final class Renewer {
         }
         transport.forgetLastAnswer();
         List<String> names =
-                acme.order().map(Acme.Order::names).orElseGet(() -> Schedule.toOrder(acme, clock.millis()));
+                acme.order().map(Acme.Order::names).orElseGet(() -> RenewalSchedule.toOrder(acme, clock.millis()));
         try {
             if (acme.order().isPresent()) {
                 follow(acme.order().get());
@@ -192,7 +193,7 @@ public final class Renewer {
         // It counts as failed until the order is noted: a process that dies here each time orders ever more rarely.
         note("", next -> {
             next.nextKey = Optional.of(spare);
-            next.pause = Schedule.pause(before, clock.millis(), 0, "");
+            next.pause = RenewalSchedule.pause(before, clock.millis(), 0, "");
         });
         Acme.Key key = KeyChoice.choose(acme, names, dns, clock.millis());
         String url = create(login(), names).getLocation().toString();
@@ -228,7 +229,7 @@ public final class Renewer {
         }
         Order order = login().bindOrder(url(noted.url()));
         Status status = order.getStatus();
-        progress.pollAt = clock.millis() + Math.min(transport.retryAfter().toMillis(), Schedule.HOUR);
+        progress.pollAt = clock.millis() + Math.min(transport.retryAfter().toMillis(), RenewalSchedule.HOUR);
         switch (status) {
             case READY -> order.execute(keys.pair(noted.key()));
             case VALID -> take(noted, order.getCertificate().getCertificateChain());
@@ -297,7 +298,7 @@ public final class Renewer {
                 || !ShownCertificate.names(leaf).containsAll(noted.names())) {
             throw new IOException("the server has issued a certificate for another key or other names");
         }
-        if (ends <= now || leaf.getNotBefore().toInstant().toEpochMilli() > now + Schedule.MINUTE) {
+        if (ends <= now || leaf.getNotBefore().toInstant().toEpochMilli() > now + RenewalSchedule.MINUTE) {
             throw new IOException("the new certificate is not valid now; is this node's clock right?");
         }
         var issued = new Acme.Issued(
@@ -316,7 +317,7 @@ public final class Renewer {
         String text = "the certificate for " + String.join(", ", noted.names()) + " was issued, valid until "
                 + Instant.ofEpochMilli(ends);
         endOrder(text, next -> {
-            next.issued = Optional.of(issued.scheduled(Schedule.renewAt(issued, twoThirds, twoThirds), now));
+            next.issued = Optional.of(issued.scheduled(RenewalSchedule.renewAt(issued, twoThirds, twoThirds), now));
             next.nextKey = spare;
             next.pause = Acme.Pause.NONE;
             next.failedNames.keySet().removeAll(noted.names());
@@ -349,7 +350,8 @@ public final class Renewer {
             next.pause = Acme.Pause.NONE;
             reasons.forEach((name, reason) -> next.failedNames.put(
                     name,
-                    Schedule.namePause(next.failedNames.getOrDefault(name, Acme.Pause.NONE), clock.millis(), reason)));
+                    RenewalSchedule.namePause(
+                            next.failedNames.getOrDefault(name, Acme.Pause.NONE), clock.millis(), reason)));
         });
     }
 
@@ -378,7 +380,7 @@ public final class Renewer {
         long retryAfter = transport.retryAfter().isPositive()
                 ? now + transport.retryAfter().toMillis()
                 : 0;
-        Acme.Pause pause = Schedule.pause(
+        Acme.Pause pause = RenewalSchedule.pause(
                 before, now, retryAfter, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         boolean accountLost =
                 problem.filter(told -> is(told, "accountDoesNotExist")).isPresent();
@@ -391,7 +393,7 @@ public final class Renewer {
         // One refusal may come of a step that the coordinator before had made already.
         boolean hopeless = accountLost || (transport.refused() && again);
         if (acme.order()
-                .filter(order -> hopeless || now > order.at() + Schedule.DAY)
+                .filter(order -> hopeless || now > order.at() + RenewalSchedule.DAY)
                 .isPresent()) {
             endOrder("", _ -> {});
         }
@@ -416,21 +418,21 @@ public final class Renewer {
     /// RFC 9773 section 4.3. Without an answer the time stays as it is.
     private void askForWindow(Acme.Issued issued) throws IOException {
         long renewAt = issued.renewAt();
-        long askIn = 6 * Schedule.HOUR;
+        long askIn = 6 * RenewalSchedule.HOUR;
         try {
             Login login = login();
             if (hasWindows(login)) {
                 RenewalInfo info = login.bindRenewalInfo(leaf(issued));
                 long start = info.getSuggestedWindowStart().toEpochMilli();
                 long end = info.getSuggestedWindowEnd().toEpochMilli();
-                renewAt = start < end ? Schedule.renewAt(issued, start, end) : renewAt;
+                renewAt = start < end ? RenewalSchedule.renewAt(issued, start, end) : renewAt;
                 if (!transport.retryAfter().isZero()) {
-                    askIn = Math.clamp(transport.retryAfter().toMillis(), Schedule.MINUTE, Schedule.DAY);
+                    askIn = Math.clamp(transport.retryAfter().toMillis(), RenewalSchedule.MINUTE, RenewalSchedule.DAY);
                 }
             }
         } catch (AcmeException | RuntimeException e) {
             LOG.info("The ACME server tells no renewal window: {}", LogText.quoted(cause(e).toString()));
-            askIn = Schedule.HOUR;
+            askIn = RenewalSchedule.HOUR;
         }
         Acme.Issued scheduled = issued.scheduled(renewAt, clock.millis() + askIn);
         note("", next -> next.issued = Optional.of(scheduled));

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.wire.Authority;
+import org.posthouse.link.Authority;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
@@ -65,9 +65,9 @@ class PortWatchTest {
             Files.createSymbolicLink(key, tls.resolve("new.key"));
             assertThat(shown.get()).isEqualTo("second.test");
 
-            Receiver.store(acme, both);
+            CertificateReceiver.store(acme, both);
             assertThat(shown.get()).isEqualTo("acme.test");
-            Receiver.store(acme, "");
+            CertificateReceiver.store(acme, "");
             assertThat(shown.get()).isEqualTo("second.test");
 
             assertThat(new MailPort("f1", "pop3", listener.address())

@@ -24,9 +24,9 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.RestrictedRole;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Opening;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Opening;
 
 class RenewerTest {
     private static final String MAIL = "mail.example.org";
@@ -81,7 +81,7 @@ class RenewerTest {
         site.deliver();
         Acme.Issued first = site.issued();
         Site.Front f1 = site.fronts.getFirst();
-        Opening old = Receiver.opening(site.newest().version(), site.acme());
+        Opening old = CertificateReceiver.opening(site.newest().version(), site.acme());
         assertThat(f1.get("/.well-known/acme-challenge/0mail_example_org")).startsWith("HTTP/1.1 404");
         site.after(ofDays(30).minusMinutes(1));
         assertThat(site.server.orders).hasSize(1);

@@ -26,19 +26,19 @@ import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Decision;
 import org.posthouse.cluster.Reply;
 import org.posthouse.dns.DnsClient;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
 import org.posthouse.wire.Balancers;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
 import org.posthouse.wire.TlsIdentity;
 
 /// A cluster as far as certificates go: the real image, renewer and distributor, two front ends' real receivers, and a
 /// clock that tests set.
-final class Site implements Renewer.Cluster, Distributor.Source, Keys, InstantSource, AutoCloseable {
+final class Site implements Renewer.Cluster, Distributor.Source, CertificateKeys, InstantSource, AutoCloseable {
     private static final List<Acme.Key> KEYS = new ArrayList<>(); // they take long to make
 
     final ScriptedNames names = new ScriptedNames();
@@ -75,7 +75,7 @@ final class Site implements Renewer.Cluster, Distributor.Source, Keys, InstantSo
     /// A front end, and the link to it.
     final class Front implements Link {
         final HttpResponder responder;
-        final Receiver receiver;
+        final CertificateReceiver receiver;
         final Path file;
         volatile int port;
         boolean linked = true;
@@ -85,7 +85,7 @@ final class Site implements Renewer.Cluster, Distributor.Source, Keys, InstantSo
             this.name = name;
             responder = new HttpResponder(
                     () -> List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)), Balancers.NONE);
-            receiver = new Receiver(folder.resolve(name), responder);
+            receiver = new CertificateReceiver(folder.resolve(name), responder);
             file = folder.resolve(name).resolve(TlsIdentity.ACME_FILE);
         }
 
@@ -244,7 +244,7 @@ final class Site implements Renewer.Cluster, Distributor.Source, Keys, InstantSo
     public Acme.Key create() throws IOException {
         synchronized (KEYS) {
             if (keysMade == KEYS.size()) {
-                KEYS.add(Keys.super.create());
+                KEYS.add(CertificateKeys.super.create());
             }
             return KEYS.get(keysMade++);
         }

@@ -37,7 +37,7 @@ public sealed interface Command {
         NODE,
         /// An operator's.
         OPERATOR,
-        /// An operator's, where this cluster decides what runs where ([Warrant]).
+        /// An operator's, where this cluster decides what runs where (`OwnershipAuthority`).
         PLACING_OPERATOR
     }
 

@@ -8,11 +8,11 @@ import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessRules;
 import org.posthouse.admin.AuditEntry;
 import org.posthouse.admin.AuditQuery;
+import org.posthouse.admin.BearerTokens;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
 import org.posthouse.admin.Roles;
-import org.posthouse.admin.Tokens;
 import org.posthouse.admin.Unconfirmed;
 import org.posthouse.admin.WebSession;
 import org.posthouse.cluster.ClusterImage;
@@ -28,7 +28,7 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
 
     @Override
     public void routing(HttpRules rules) {
-        Routes routes = new Routes(rules, cluster, operations, new SessionCookie(access)::caller);
+        PageRoutes routes = new PageRoutes(rules, cluster, operations, new SessionCookie(access)::caller);
         new SignInPages(access.signIn()).register(routes);
         new AccountPages(routes, access).register();
         routes.get(ROLES, Permission.VIEW_AUDIT, this::roles);
@@ -44,7 +44,7 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
         routes.get(
                 TOKENS,
                 Permission.VIEW_AUDIT,
-                visit -> visit.show("tokens", Map.of("tokens", Tokens.list(cluster.image(), access.now()))));
+                visit -> visit.show("tokens", Map.of("tokens", BearerTokens.list(cluster.image(), access.now()))));
         routes.post(
                 TOKENS,
                 visit -> showOnce(
@@ -83,7 +83,7 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
         visit.show("shownOnce", Map.of("title", title, "lead", lead, "secrets", secrets, "back", back));
     }
 
-    private static Routes.Page change(String back, String operation, String... fields) {
+    private static PageRoutes.Page change(String back, String operation, String... fields) {
         return visit -> visit.redirect(
                 back,
                 Text.sentence(visit.run(operation, visit.arguments(fields))

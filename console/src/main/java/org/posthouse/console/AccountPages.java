@@ -19,7 +19,7 @@ import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.directory.AppPassword;
 
 /// People's own pages.
-record AccountPages(Routes routes, Access access) {
+record AccountPages(PageRoutes routes, Access access) {
     private static final String HOME = "/account";
 
     private interface Page {
@@ -110,7 +110,7 @@ record AccountPages(Routes routes, Access access) {
         }));
     }
 
-    private Routes.Page own(Page page) {
+    private PageRoutes.Page own(Page page) {
         return visit -> {
             Caller _ = visit.caller();
             Optional<User> user = SessionCookie.found(visit.request()).flatMap(SignedIn::user);

@@ -13,7 +13,7 @@ final class Actions {
 
     private Actions() {}
 
-    static void register(Routes routes) {
+    static void register(PageRoutes routes) {
         routes.post("/do", Actions::run);
     }
 

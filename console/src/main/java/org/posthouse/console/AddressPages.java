@@ -14,7 +14,7 @@ import org.posthouse.cluster.MailingList;
 
 /// Aliases, forwards, lists and domains.
 record AddressPages(ClusterView cluster) {
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/addresses", VIEW_PEOPLE, table("aliases", DirectoryImage::aliases));
         routes.get("/addresses/forwards", VIEW_PEOPLE, table("forwards", DirectoryImage::forwards));
         routes.get("/addresses/lists", VIEW_PEOPLE, table("lists", DirectoryImage::lists));
@@ -22,7 +22,7 @@ record AddressPages(ClusterView cluster) {
         routes.get("/addresses/list", VIEW_PEOPLE, this::members);
     }
 
-    private <T> Routes.Page table(String template, Function<DirectoryImage, Map<String, T>> entries) {
+    private <T> PageRoutes.Page table(String template, Function<DirectoryImage, Map<String, T>> entries) {
         return visit -> {
             Predicate<String> wanted = Paged.search(visit).and(visit.caller()::sees);
             Stream<T> found = entries.apply(cluster.image().directory()).entrySet().stream()

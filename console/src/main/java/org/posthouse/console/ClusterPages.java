@@ -10,7 +10,7 @@ import org.posthouse.admin.ClusterView;
 /// Virtual servers, nodes and front ends. The progress of a move or drain is read from the cluster's state, not from
 /// a task, so it is still shown when the node that began it has died.
 record ClusterPages(ClusterView cluster) {
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/servers", VIEW_CLUSTER, all("servers"));
         routes.get("/servers/{name}", VIEW_CLUSTER, one("server", Snapshot::server));
         routes.get("/servers/{name}/move", MANAGE_CLUSTER, one("serverMove", Snapshot::server));
@@ -21,11 +21,11 @@ record ClusterPages(ClusterView cluster) {
         routes.get("/front-ends/{name}/drain", MANAGE_CLUSTER, one("frontEndDrain", Snapshot::frontEnd));
     }
 
-    private Routes.Page all(String template) {
+    private PageRoutes.Page all(String template) {
         return visit -> visit.show(template, Map.of("cluster", Snapshot.of(cluster)));
     }
 
-    private Routes.Page one(String template, BiFunction<Snapshot, String, ?> lookup) {
+    private PageRoutes.Page one(String template, BiFunction<Snapshot, String, ?> lookup) {
         return visit -> {
             Snapshot now = Snapshot.of(cluster);
             visit.show(template, Map.of("cluster", now, "it", lookup.apply(now, visit.path("name"))));

@@ -22,7 +22,7 @@ public record Console(
 
     @Override
     public void routing(HttpRules rules) {
-        Routes routes = new Routes(rules, cluster, operations, callers);
+        PageRoutes routes = new PageRoutes(rules, cluster, operations, callers);
         Assets.register(rules);
         LiveUpdates.register(routes);
         Actions.register(routes);

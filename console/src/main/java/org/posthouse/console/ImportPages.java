@@ -29,7 +29,7 @@ record ImportPages(Operations operations) {
         }
     }
 
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/people/import", MANAGE_PEOPLE, visit -> visit.show("userImport", Map.of()));
         routes.post("/people/import", this::upload);
         routes.get("/people/import/{task}", MANAGE_PEOPLE, this::progress);

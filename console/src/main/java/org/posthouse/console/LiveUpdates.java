@@ -24,14 +24,14 @@ final class LiveUpdates {
 
     private static final int STREAMS_MAX = 100;
 
-    private final Routes routes;
+    private final PageRoutes routes;
     private final Semaphore streams = new Semaphore(STREAMS_MAX);
 
-    private LiveUpdates(Routes routes) {
+    private LiveUpdates(PageRoutes routes) {
         this.routes = routes;
     }
 
-    static void register(Routes routes) {
+    static void register(PageRoutes routes) {
         routes.get("/live", VIEW_PEOPLE, new LiveUpdates(routes)::serve);
     }
 

@@ -27,7 +27,7 @@ final class MailPages {
 
     private MailPages() {}
 
-    static void register(Routes routes) {
+    static void register(PageRoutes routes) {
         routes.get(
                 "/queue", VIEW_CLUSTER, visit -> queue(visit, routes.cluster().image()));
         routes.get("/trace", TRACE, MailPages::trace);

@@ -16,7 +16,7 @@ import org.posthouse.monitoring.Trouble;
 record OverviewPages(ClusterView cluster, Monitoring monitoring) {
     private static final List<Series> TILES = List.of(Series.ACCEPTED, Series.SENT, Series.QUEUED, Series.SESSIONS);
 
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/", this::overview);
         routes.get("/events", VIEW_CLUSTER, this::events);
         routes.get("/charts", VIEW_CLUSTER, visit -> charts(visit, 1));

@@ -16,7 +16,7 @@ import org.posthouse.cluster.DirectoryImage.User;
 
 /// Users: the list and each one's page, read from this node's image.
 record PeoplePages(ClusterView cluster) {
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/people", VIEW_PEOPLE, this::list);
         routes.get("/people/removed", VIEW_PEOPLE, this::removed);
         routes.get("/people/user", VIEW_PEOPLE, this::user);

@@ -8,7 +8,7 @@ import org.posthouse.admin.SignIn;
 
 /// Signing in and out.
 record SignInPages(SignIn signIn) {
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/sign-in", visit -> visit.show("signIn", Map.of()));
         routes.post("/sign-in", this::password);
         routes.get("/sign-in/code", visit -> visit.show("signInCode", Map.of()));

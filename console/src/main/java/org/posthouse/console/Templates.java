@@ -14,7 +14,7 @@ final class Templates {
     private Templates() {}
 
     /// @param parameters by the names that the template declares, all but `frame`
-    static String render(String template, Frame frame, Map<String, ?> parameters) {
+    static String render(String template, PageFrame frame, Map<String, ?> parameters) {
         Map<String, Object> all = new HashMap<>(parameters);
         all.put("frame", frame);
         StringOutput html = new StringOutput();

@@ -38,7 +38,7 @@ record ValidationPage(ClusterView cluster, Operations operations) {
         }
     }
 
-    void register(Routes routes) {
+    void register(PageRoutes routes) {
         routes.get("/validation", VIEW_CLUSTER, this::show);
         routes.post("/validation", visit -> {
             operations.start(visit.caller(), VALIDATE, visit.arguments());

@@ -35,13 +35,13 @@ final class Visit {
     private static final int FORM_BYTES_MAX = 64 << 10;
     private static final int FIELDS_MAX = 100;
 
-    private final Routes routes;
+    private final PageRoutes routes;
     private final ServerRequest request;
     private final ServerResponse response;
     private Optional<Caller> caller = Optional.empty();
     private Map<String, String> fields;
 
-    Visit(Routes routes, ServerRequest request, ServerResponse response) {
+    Visit(PageRoutes routes, ServerRequest request, ServerResponse response) {
         this.routes = routes;
         this.request = request;
         this.response = response;
@@ -115,7 +115,7 @@ final class Visit {
             leaveNotice("", 0);
         }
         String cluster = caller.isPresent() ? routes.cluster().image().name() : "";
-        Frame frame = new Frame(
+        PageFrame frame = new PageFrame(
                 cluster,
                 request.path().path(),
                 request.query().rawValue(),

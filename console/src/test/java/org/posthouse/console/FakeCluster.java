@@ -33,7 +33,7 @@ import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 
 /// An image changed by the coordinator's own rules, and the status that goes with it. Nothing runs.
 final class FakeCluster implements ClusterView {

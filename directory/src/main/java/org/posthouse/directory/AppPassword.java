@@ -14,9 +14,9 @@ import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.UpdateRegistry.Write;
 import org.posthouse.cluster.UserRecords;
 import org.posthouse.directory.Directory.LogIn;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 import org.posthouse.wire.LogText;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
 
 /// A password for one mail program. It works for the mail protocols, JMAP too, and signs nobody in on the web.
 ///

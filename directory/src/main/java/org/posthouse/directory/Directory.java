@@ -14,9 +14,9 @@ import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.UserRecords;
-import org.posthouse.wire.SaslPrep;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
+import org.posthouse.login.SaslPrep;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 
 /// A front end's side of [DirectoryService].
 public final class DirectoryClient {

@@ -6,18 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.DirectoryImage.User;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 
 /// Answers front ends: call `locate` (field `address`), call `verify` (fields `user` and `kind`, the secret of
 /// that kind as request), call `salt` (field `user`), and call `signed-in` (fields `user` and `generation`).
 /// With the field `client`, an address or `""`, `verify` also tells the generation of the user's sessions.
 /// An answer that cannot be given now is an exception, which reaches the caller as
-/// [org.posthouse.wire.RemoteException]; [DirectoryClient] is the other side.
+/// [org.posthouse.link.RemoteException]; [DirectoryClient] is the other side.
 public final class DirectoryService implements LinkService {
     /// Kind of the call that finds the virtual server of an address.
     public static final String LOCATE = "locate";

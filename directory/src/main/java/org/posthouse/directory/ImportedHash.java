@@ -23,7 +23,7 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.bouncycastle.crypto.params.KeyParameter;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.login.ScramSalt;
 
 /// Password hashes of Dovecot, OpenLDAP and crypt(3), kept as `{SCHEME}value` until the user's next log-in. Anybody
 /// can make a node compute one, so each has a bound on its cost: about a second of a core.

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.UserImportCommand.RenewPassword;
-import org.posthouse.wire.SaslPrep;
+import org.posthouse.login.SaslPrep;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -14,9 +14,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 import org.posthouse.wire.CipherSpeed;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
 
 /// What a server keeps of a password for SCRAM-SHA-256 (RFC 5802 section 3), in the form of RFC 5803:
 /// `SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`, all but the number in base64. Whoever has the keys can imitate

@@ -2,8 +2,8 @@ package org.posthouse.directory;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.posthouse.wire.SaslPrep;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.login.SaslPrep;
+import org.posthouse.login.ScramSalt;
 
 /// What the directory keeps of a user's password: an Argon2id hash for those who send the password, and a SCRAM
 /// credential for those who prove it. As text, with a space between: `$argon2id$... SCRAM-SHA-256$...`. A password that

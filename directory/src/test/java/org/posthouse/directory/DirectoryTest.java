@@ -27,8 +27,8 @@ import org.posthouse.cluster.DirectoryImage.Domain;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.Forward;
 import org.posthouse.cluster.MailingList;
+import org.posthouse.login.Secret;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Secret;
 
 class DirectoryTest {
     private static final byte[] SECRET = "secret".getBytes(StandardCharsets.UTF_8);

@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.directory.Directory.LogIn;
-import org.posthouse.wire.LoginSuccess;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
+import org.posthouse.link.Opening;
+import org.posthouse.login.LoginSuccess;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 
 /// Wrong passwords as a node counts them, and the queue of those to be checked.
 @Timeout(120)

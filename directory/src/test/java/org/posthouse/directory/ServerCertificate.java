@@ -8,7 +8,7 @@ import java.security.KeyStore;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.posthouse.wire.Authority;
+import org.posthouse.link.Authority;
 
 /// What a test's server shows, and the new authority that has issued it.
 record ServerCertificate(SSLContext context, List<String> authorities) {

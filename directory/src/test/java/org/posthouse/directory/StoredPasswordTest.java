@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 
 class StoredPasswordTest {
     private static final byte[] SALT = new byte[16];

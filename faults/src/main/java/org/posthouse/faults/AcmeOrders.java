@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Pebble;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.TlsClient;
 import org.posthouse.testkit.Wait;
@@ -49,7 +49,7 @@ final class AcmeOrders extends Campaign {
 
     private final AtomicLong victim = new AtomicLong();
     private final AtomicInteger tokensMissed = new AtomicInteger();
-    private SampleCluster cluster;
+    private RunningSample cluster;
     private List<ClusterStatus.FrontEnd> frontEnds;
 
     @Override
@@ -68,8 +68,8 @@ final class AcmeOrders extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 2, 1, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 2, 1, Map.of());
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.FutureTask;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +66,7 @@ final class BackupCampaign extends Campaign {
         Path elsewhere = Files.createTempDirectory(parent(), "posthouse-backup");
         Path backup = elsewhere.resolve("backup");
         String key = "--key-file=" + elsewhere.resolve("key");
-        SampleCluster old = start(new SampleCluster.Layout(3, 2, 1, 6, Map.of()));
+        RunningSample old = start(new RunningSample.Layout(3, 2, 1, 6, Map.of()));
         awaitSafe(old);
         command(old, "backup", "setup", "--to=" + backup, "--every=never", key);
         command(old, "backup", "confirm-key", key);
@@ -86,7 +86,7 @@ final class BackupCampaign extends Campaign {
         Wipe.delete(old.folder());
         Files.createDirectory(old.folder());
 
-        SampleCluster fresh = start(new SampleCluster.Layout(newNodes, 1, 1, 1, Map.of()));
+        RunningSample fresh = start(new RunningSample.Layout(newNodes, 1, 1, 1, Map.of()));
         command(fresh, "restore", "cluster", "--from=" + backup, key);
         fresh.await("all virtual servers are online", SAFE_LIMIT, ClusterStatus::online);
         Seen after = seen(fresh);
@@ -108,15 +108,15 @@ final class BackupCampaign extends Campaign {
         Wipe.delete(elsewhere);
     }
 
-    private void command(SampleCluster cluster, String... arguments) throws IOException {
+    private void command(RunningSample cluster, String... arguments) throws IOException {
         long begun = System.nanoTime();
         String said = cluster.command(COMMAND_LIMIT, arguments).strip();
         report().say("%s (%.1f s)", said, (System.nanoTime() - begun) / 1e9);
     }
 
     /// More than deliveries make, and enough to keep a backup busy.
-    private void furnish(SampleCluster cluster) throws IOException {
-        try (ImapClient imap = ImapClient.login(cluster.imapDoor(USER), USER, SampleCluster.PASSWORD, SAFE_LIMIT)) {
+    private void furnish(RunningSample cluster) throws IOException {
+        try (ImapClient imap = ImapClient.login(cluster.imapDoor(USER), USER, RunningSample.PASSWORD, SAFE_LIMIT)) {
             imap.command("CREATE Work/B&APw-ro");
             imap.command("SUBSCRIBE Work");
             imap.command("SETACL Work user3@example.org lr");
@@ -136,7 +136,7 @@ final class BackupCampaign extends Campaign {
         }
     }
 
-    private void killWriter(SampleCluster cluster, Path backup) throws IOException {
+    private void killWriter(RunningSample cluster, Path backup) throws IOException {
         ClusterStatus.Node victim = cluster.status().nodes().get(random().nextInt(3));
         String points = cluster.command("backup", "list");
         FutureTask<String> writing =
@@ -161,13 +161,13 @@ final class BackupCampaign extends Campaign {
         awaitSafe(cluster);
     }
 
-    private static Seen seen(SampleCluster cluster) throws IOException {
+    private static Seen seen(RunningSample cluster) throws IOException {
         Seen seen = new Seen(new TreeMap<>(), new TreeMap<>());
         for (String user : cluster.users().keySet()) {
             try (ImapClient imap = ImapClient.login(
                     cluster.imapDoor(user),
                     user,
-                    user.equals(USER) ? OWN_PASSWORD : SampleCluster.PASSWORD,
+                    user.equals(USER) ? OWN_PASSWORD : RunningSample.PASSWORD,
                     SAFE_LIMIT)) {
                 List<String> listed = lines(imap, "LIST \"\" * RETURN (SUBSCRIBED SPECIAL-USE)", "LIST");
                 seen.lines.put(user, listed);

@@ -11,7 +11,7 @@ import org.posthouse.faults.Abuse.Misbehaved;
 import org.posthouse.faults.Abuse.Probe;
 import org.posthouse.faults.Abuse.Victim;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,13 +48,13 @@ final class BadInput extends Campaign {
     @Override
     void run() throws IOException {
         for (int frontEnds : new int[] {1, 0}) {
-            SampleCluster cluster = start(new SampleCluster.Layout(1, 1, frontEnds, 10, Map.of()));
+            RunningSample cluster = start(new RunningSample.Layout(1, 1, frontEnds, 10, Map.of()));
             abuse(cluster, frontEnds > 0 ? "front end" : "node");
             cluster.close();
         }
     }
 
-    private void abuse(SampleCluster cluster, String door) throws IOException {
+    private void abuse(RunningSample cluster, String door) throws IOException {
         List<Probe> probes = new ArrayList<>(SmtpAbuse.probes());
         probes.addAll(ImapStalling.probes()); // before those that end with the user locked out
         probes.addAll(ImapAbuse.probes());

@@ -18,12 +18,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.posthouse.bench.Machine;
+import org.posthouse.bench.Conditions;
 import org.posthouse.bench.Table;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.RunningCluster;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -64,7 +64,7 @@ abstract class Campaign implements Callable<Integer> {
     private final List<RunningCluster> clusters = new CopyOnWriteArrayList<>();
     private Optional<Ground> ground = Optional.empty();
     private Ledger ledger = new Ledger();
-    private Report report;
+    private CampaignReport report;
     private Random random;
     private long seed;
 
@@ -78,13 +78,13 @@ abstract class Campaign implements Callable<Integer> {
     abstract Duration limit();
 
     /// The cluster that this campaign needs.
-    SampleCluster.Layout layout() {
-        return SampleCluster.Layout.standard();
+    RunningSample.Layout layout() {
+        return RunningSample.Layout.standard();
     }
 
     /// Why nothing can be tried here; empty if it can.
     Optional<String> missing() {
-        return SampleCluster.missing();
+        return RunningSample.missing();
     }
 
     /// A cluster on which several campaigns work, one after the other, and what was ever sent to it.
@@ -101,7 +101,7 @@ abstract class Campaign implements Callable<Integer> {
         return ledger;
     }
 
-    final Report report() {
+    final CampaignReport report() {
         return report;
     }
 
@@ -129,7 +129,7 @@ abstract class Campaign implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException {
-        report = new Report(spec.commandLine().getOut(), strict);
+        report = new CampaignReport(spec.commandLine().getOut(), strict);
         seed = chosenSeed == null ? new Random().nextLong() >>> 16 : chosenSeed;
         random = new Random(seed);
         report.print(String.format("Posthouse faults: %s (seed %d)%n", title(), seed));
@@ -139,7 +139,7 @@ abstract class Campaign implements Callable<Integer> {
             report.print("Nothing was tried: " + missing.get() + ".\n");
             return 2;
         }
-        report.print(Machine.conditions(parent, Duration.ofSeconds(1)));
+        report.print(Conditions.conditions(parent, Duration.ofSeconds(1)));
         Duration limit = limitMinutes == null ? limit() : Duration.ofMinutes(limitMinutes);
         ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().factory());
@@ -184,17 +184,17 @@ abstract class Campaign implements Callable<Integer> {
     }
 
     /// Starts a cluster that ends with the campaign, in a folder of its own; or gives that on which it is to work.
-    final SampleCluster start(SampleCluster.Layout layout) throws IOException {
+    final RunningSample start(RunningSample.Layout layout) throws IOException {
         if (ground.isPresent()) {
-            return (SampleCluster) ground.get().cluster();
+            return (RunningSample) ground.get().cluster();
         }
         return start(Files.createTempDirectory(parent, "posthouse-faults"), layout);
     }
 
     /// Starts a cluster that ends with the campaign, in this folder.
-    final SampleCluster start(Path folder, SampleCluster.Layout layout) throws IOException {
+    final RunningSample start(Path folder, RunningSample.Layout layout) throws IOException {
         long before = System.nanoTime();
-        SampleCluster cluster = SampleCluster.start(folder, layout);
+        RunningSample cluster = RunningSample.start(folder, layout);
         endsWithThis(cluster);
         report.say(
                 "up in %.1f s: %d nodes, %d virtual servers, %d front ends in %s",
@@ -252,20 +252,20 @@ abstract class Campaign implements Callable<Integer> {
         ClusterStatus status = cluster.await(
                 "all replicas of each virtual server stand at the same index",
                 SAFE_LIMIT,
-                now -> now.online() && now.virtualServers().stream().allMatch(Digests::comparable));
+                now -> now.online() && now.virtualServers().stream().allMatch(ReplicaDigests::comparable));
         for (ClusterStatus.VirtualServer server : status.virtualServers()) {
             report.expect(
-                    Digests.agree(server),
+                    ReplicaDigests.agree(server),
                     "the %d replicas of %s agree: %s",
-                    Digests.full(server).count(),
+                    ReplicaDigests.full(server).count(),
                     server.name(),
-                    Digests.line(server));
+                    ReplicaDigests.line(server));
         }
     }
 
     /// Reads everything that is there and compares it with the ledger.
     final Ledger.Verdict expectKept(RunningCluster cluster, Ledger sent) throws IOException {
-        List<Ledger.Found> found = Reading.everything(cluster);
+        List<Ledger.Found> found = ReadBack.everything(cluster);
         Ledger.Verdict verdict = sent.check(found);
         report.figure(verdict.sent(Ledger.Outcome.ACKNOWLEDGED) + " messages acknowledged, "
                 + verdict.lost().count() + " lost, " + verdict.doubled().count() + " doubled");

@@ -22,7 +22,7 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// Where one client works: a home folder of its own, an account, and the eyes of the campaign, which sees the account
 /// by a connection of its own.
@@ -34,7 +34,13 @@ import org.posthouse.testkit.SampleCluster;
 /// @param messages how many the mailbox is to have
 /// @param pictures folder for pictures of clients that show something
 record ClientDesk(
-        Path home, InetSocketAddress door, String user, Path authority, int messages, Path pictures, Report report) {
+        Path home,
+        InetSocketAddress door,
+        String user,
+        Path authority,
+        int messages,
+        Path pictures,
+        CampaignReport report) {
     /// What the ids of its messages begin with.
     static final String ID = "message-";
 
@@ -47,7 +53,7 @@ record ClientDesk(
     ///
     /// @param pictures null for the client's home folder
     static ClientDesk at(
-            SampleCluster cluster, MailClient client, int number, int messages, Path pictures, Report report)
+            RunningSample cluster, MailClient client, int number, int messages, Path pictures, CampaignReport report)
             throws IOException {
         Path home = Files.createDirectories(cluster.folder().resolve("clients").resolve(client.name()));
         return new ClientDesk(

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +39,7 @@ final class ColdStart extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         ClusterStatus before = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {

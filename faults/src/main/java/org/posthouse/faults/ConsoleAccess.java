@@ -9,10 +9,10 @@ import java.io.IOException;
 import org.posthouse.admin.Totp;
 import org.posthouse.faults.Chromium.Look;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// People's own pages, then roles, tokens and the audit log, with each form sent once. It begins and ends signed out.
-record ConsoleAccess(SampleCluster cluster, Chromium tab, ConsoleTour tour) {
+record ConsoleAccess(RunningSample cluster, Chromium tab, ConsoleTour tour) {
     private static final String NEW_PASSWORD = PASSWORD + "-2";
 
     void run() throws IOException {

@@ -16,7 +16,7 @@ import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RefusedException;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ final class ConsoleCampaign extends Campaign {
     @Option(names = "--users", paramLabel = "N", description = "Add so many users first, and print each page's time.")
     private int users;
 
-    private SampleCluster cluster;
+    private RunningSample cluster;
     private Chromium tab;
     private ConsoleTour tour;
 
@@ -79,8 +79,8 @@ final class ConsoleCampaign extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 2, 2, 4, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 2, 2, 4, Map.of());
     }
 
     @Override
@@ -287,7 +287,7 @@ final class ConsoleCampaign extends Campaign {
     }
 
     /// Tries again after a 4xx, as a mail server does.
-    static void deliver(SampleCluster cluster, String recipient, String subject) {
+    static void deliver(RunningSample cluster, String recipient, String subject) {
         String message = "From: \"%s\" <prize@sender.example>\r\nSubject: %s\r\nX-Campaign: console\r\n\r\nHello\r\n"
                 .formatted(MARKUP, subject);
         Wait.until("the message is accepted", () -> {

@@ -8,10 +8,10 @@ import static org.posthouse.faults.ConsoleCampaign.USER;
 import java.io.IOException;
 import java.util.List;
 import org.posthouse.faults.Chromium.Look;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// The console's other forms, each sent once. The cluster has to accept them all.
-record ConsoleChores(SampleCluster cluster, Chromium tab, ConsoleTour tour) {
+record ConsoleChores(RunningSample cluster, Chromium tab, ConsoleTour tour) {
     private static final String JOERG = "joerg@example.org";
 
     /// Leaves something in each list.

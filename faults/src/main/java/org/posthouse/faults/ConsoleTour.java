@@ -14,7 +14,7 @@ import org.posthouse.faults.Chromium.Look;
 /// Opens every page of the console, and checks, pictures and times it.
 ///
 /// @param quick whether axe-core sees only the pages given to [#inspect], in one look each
-record ConsoleTour(Chromium tab, Report report, Optional<Path> pictures, List<Look> looks, boolean quick) {
+record ConsoleTour(Chromium tab, CampaignReport report, Optional<Path> pictures, List<Look> looks, boolean quick) {
     private static final int PAGE_MILLIS_GOAL = 200;
     private static final int FETCHES = 9;
 

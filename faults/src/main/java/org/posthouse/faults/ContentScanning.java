@@ -20,7 +20,7 @@ import org.posthouse.scan.Samples;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.ScanDaemon;
 import org.posthouse.testkit.SmtpClient;
 import picocli.CommandLine.Command;
@@ -49,7 +49,7 @@ final class ContentScanning extends Campaign {
     private int seconds;
 
     private final AtomicInteger deferred = new AtomicInteger();
-    private SampleCluster cluster;
+    private RunningSample cluster;
     private InetSocketAddress door;
     private List<String> users;
 
@@ -69,8 +69,8 @@ final class ContentScanning extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 2, 1, 6, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 2, 1, 6, Map.of());
     }
 
     @Override
@@ -188,7 +188,7 @@ final class ContentScanning extends Campaign {
                         "the quarantine has each virus once, and nothing else: %d",
                         held.size());
         long until = System.nanoTime() + PATIENCE.toNanos();
-        while (Reading.count(cluster) < 2 * ledger().count(Outcome.ACKNOWLEDGED) && System.nanoTime() - until < 0) {
+        while (ReadBack.count(cluster) < 2 * ledger().count(Outcome.ACKNOWLEDGED) && System.nanoTime() - until < 0) {
             letPass(Duration.ofSeconds(2));
         }
         var _ = expectKept(cluster, ledger());

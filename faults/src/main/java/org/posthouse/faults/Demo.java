@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ClusterStatus.VirtualServer;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -48,20 +48,20 @@ final class Demo implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         out = spec.commandLine().getOut();
-        Optional<String> missing = SampleCluster.missing();
+        Optional<String> missing = RunningSample.missing();
         if (missing.isPresent()) {
             throw new IOException(missing.get());
         }
         say("Starting a cluster of its own: four nodes, three virtual servers, two front ends ...");
         Path folder = Files.createTempDirectory("posthouse-demo");
         long begun = System.nanoTime();
-        try (SampleCluster cluster = SampleCluster.start(folder, SampleCluster.Layout.standard())) {
+        try (RunningSample cluster = RunningSample.start(folder, RunningSample.Layout.standard())) {
             say("Up after %.1f s.", (System.nanoTime() - begun) / 1e9);
             return tell(cluster);
         }
     }
 
-    private int tell(SampleCluster cluster) throws IOException {
+    private int tell(RunningSample cluster) throws IOException {
         ClusterStatus before = cluster.status();
         owners(before);
         String user = user(cluster, SERVER);
@@ -109,7 +109,7 @@ final class Demo implements Callable<Integer> {
         return count == 1 ? "once" : count + " TIMES";
     }
 
-    private static String user(SampleCluster cluster, String server) throws IOException {
+    private static String user(RunningSample cluster, String server) throws IOException {
         return cluster.users().entrySet().stream()
                 .filter(entry -> entry.getValue().equals(server))
                 .map(Map.Entry::getKey)
@@ -117,7 +117,7 @@ final class Demo implements Callable<Integer> {
                 .orElseThrow(() -> new IOException("no user has mailboxes on " + server));
     }
 
-    private static int httpsPort(SampleCluster cluster) throws IOException {
+    private static int httpsPort(RunningSample cluster) throws IOException {
         Integer port = cluster.status().frontEnds().getFirst().ports().get("https");
         if (port == null) {
             throw new IOException("the first front end has no HTTPS port; its log says why");
@@ -125,7 +125,7 @@ final class Demo implements Callable<Integer> {
         return port;
     }
 
-    private void restart(SampleCluster cluster, String victim) throws IOException {
+    private void restart(RunningSample cluster, String victim) throws IOException {
         say("%nThe load has ended. Starting %s again ...", victim);
         long back = System.nanoTime();
         cluster.startNode(victim);
@@ -167,8 +167,8 @@ final class Demo implements Callable<Integer> {
                 typing.saves(), typing.longestMillis());
     }
 
-    private int count(SampleCluster cluster, Ledger ledger, boolean lettersKept) throws IOException {
-        Ledger.Verdict verdict = ledger.check(Reading.everything(cluster));
+    private int count(RunningSample cluster, Ledger ledger, boolean lettersKept) throws IOException {
+        Ledger.Verdict verdict = ledger.check(ReadBack.everything(cluster));
         long refused = verdict.sent(Ledger.Outcome.REFUSED_FOR_NOW) + verdict.sent(Ledger.Outcome.REFUSED_FOR_GOOD);
         say(
                 "%nMessages: %d acknowledged, %d found, %d lost, %d doubled (%d refused, %d without an answer).",

@@ -1,6 +1,6 @@
 package org.posthouse.faults;
 
-import org.posthouse.app.Main;
+import org.posthouse.cli.Main;
 import org.posthouse.testkit.RunningCluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             BackupCampaign.class,
             Grow.class,
             RollingUpgrade.class,
-            Losses.class,
+            SuccessiveLosses.class,
             TwoAndWitness.class,
             ServiceFailures.class,
             Majority.class,
@@ -47,9 +47,9 @@ import picocli.CommandLine.Spec;
             SharedOwner.class,
             Demo.class,
             Failover.class,
-            PublicAddress.class,
+            PublicAddressLoss.class,
             Pacemaker.class,
-            Clients.class,
+            RealClients.class,
             KeptClients.class,
             ConsoleCampaign.class,
             WebmailCampaign.class,

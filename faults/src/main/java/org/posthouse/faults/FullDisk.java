@@ -11,7 +11,7 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RefusedException;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import picocli.CommandLine.Command;
@@ -67,7 +67,7 @@ final class FullDisk extends Campaign {
     }
 
     private void fill(Path disk) throws IOException {
-        try (SampleCluster cluster = start(disk.resolve("cluster"), SampleCluster.Layout.single())) {
+        try (RunningSample cluster = start(disk.resolve("cluster"), RunningSample.Layout.single())) {
             Path ballast = disk.resolve("ballast");
             long free = disk.toFile().getUsableSpace();
             take(ballast, free - ((long) leftMegabytes << 20));
@@ -91,7 +91,7 @@ final class FullDisk extends Campaign {
         }
     }
 
-    private RefusedException untilRefused(SampleCluster cluster) throws IOException {
+    private RefusedException untilRefused(RunningSample cluster) throws IOException {
         for (int n = 0; n < diskMegabytes; n++) {
             try {
                 deliver(cluster, "full-" + n);
@@ -103,7 +103,7 @@ final class FullDisk extends Campaign {
                 diskMegabytes + " messages of 1 MB were taken by a disk with " + leftMegabytes + " MB free");
     }
 
-    private void deliver(SampleCluster cluster, String id) throws IOException {
+    private void deliver(RunningSample cluster, String id) throws IOException {
         boolean noted = false;
         try (SmtpClient client = SmtpClient.connect(Protocol.SMTP, cluster.smtp(1), LIMIT)) {
             var _ = client.deliver("load@example.org", USER, MarkedMessage.of(id, USER, MESSAGE_BYTES));
@@ -120,8 +120,8 @@ final class FullDisk extends Campaign {
         }
     }
 
-    private void expectAppendRefused(SampleCluster cluster) throws IOException {
-        try (ImapClient client = ImapClient.login(cluster.imap(1), USER, SampleCluster.PASSWORD, LIMIT)) {
+    private void expectAppendRefused(RunningSample cluster) throws IOException {
+        try (ImapClient client = ImapClient.login(cluster.imap(1), USER, RunningSample.PASSWORD, LIMIT)) {
             var _ = client.append("INBOX", "", MarkedMessage.of("append", USER, MESSAGE_BYTES));
             ledger.note("append", USER, Ledger.Outcome.ACKNOWLEDGED);
             report().failed("APPEND was taken on a full disk that refuses deliveries");
@@ -130,8 +130,8 @@ final class FullDisk extends Campaign {
         }
     }
 
-    private void expectExpungeWorks(SampleCluster cluster) throws IOException {
-        try (ImapClient client = ImapClient.login(cluster.imap(1), USER, SampleCluster.PASSWORD, LIMIT)) {
+    private void expectExpungeWorks(RunningSample cluster) throws IOException {
+        try (ImapClient client = ImapClient.login(cluster.imap(1), USER, RunningSample.PASSWORD, LIMIT)) {
             long before = client.select("INBOX").exists();
             var _ = client.store(false, "1", "+FLAGS.SILENT (\\Deleted)");
             var _ = client.command("EXPUNGE");
@@ -142,7 +142,7 @@ final class FullDisk extends Campaign {
         }
     }
 
-    private void awaitDelivery(SampleCluster cluster) throws IOException {
+    private void awaitDelivery(RunningSample cluster) throws IOException {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         for (int n = 0; ; n++) {
             try {

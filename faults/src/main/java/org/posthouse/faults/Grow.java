@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.posthouse.bench.Table;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -39,13 +39,13 @@ final class Grow extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(1, 1, 2, 10, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(1, 1, 2, 10, Map.of());
     }
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
             step(
@@ -96,7 +96,7 @@ final class Grow extends Campaign {
         String run() throws IOException;
     }
 
-    private void step(SampleCluster cluster, Load running, String what, Action action, Predicate<ClusterStatus> done)
+    private void step(RunningSample cluster, Load running, String what, Action action, Predicate<ClusterStatus> done)
             throws IOException {
         letPass(BETWEEN_STEPS);
         long begun = System.nanoTime();
@@ -108,7 +108,7 @@ final class Grow extends Campaign {
         table.row(what, String.format(Locale.ROOT, "%.1f", seconds), String.format(Locale.ROOT, "%.0f", gap));
     }
 
-    private void expectRefused(SampleCluster cluster, String node) {
+    private void expectRefused(RunningSample cluster, String node) {
         try {
             report().failed("a node of three was let go: " + cluster.evictNode(node));
         } catch (IOException e) {

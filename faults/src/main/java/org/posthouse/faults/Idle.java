@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.posthouse.bench.Table;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,9 +48,9 @@ final class Idle extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        SampleCluster.Layout usual = super.layout();
-        return new SampleCluster.Layout(
+    RunningSample.Layout layout() {
+        RunningSample.Layout usual = super.layout();
+        return new RunningSample.Layout(
                 usual.nodes(), virtualServers, usual.frontEnds(), usual.users(), usual.environment());
     }
 
@@ -61,7 +61,7 @@ final class Idle extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         var _ = awaitSafe(cluster);
         letPass(Duration.ofSeconds(settle));
         List<Long> pids = cluster.processes();

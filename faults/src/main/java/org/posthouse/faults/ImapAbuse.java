@@ -17,7 +17,7 @@ import org.posthouse.faults.Abuse.Probe;
 import org.posthouse.faults.Abuse.Victim;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RefusedException;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// What is tried on IMAP.
 final class ImapAbuse {
@@ -49,7 +49,7 @@ final class ImapAbuse {
     }
 
     private static ImapClient login(Victim victim) throws IOException {
-        return ImapClient.login(victim.imap(), victim.user(), SampleCluster.PASSWORD, ANSWER_LIMIT);
+        return ImapClient.login(victim.imap(), victim.user(), RunningSample.PASSWORD, ANSWER_LIMIT);
     }
 
     private static String unknownCommand(Victim victim) throws IOException, Misbehaved {

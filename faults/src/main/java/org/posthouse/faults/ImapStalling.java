@@ -10,7 +10,7 @@ import org.posthouse.faults.Abuse.Misbehaved;
 import org.posthouse.faults.Abuse.Probe;
 import org.posthouse.faults.Abuse.Victim;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// Many clients of one user at a time who keep the server waiting, or busy. Others are served meanwhile.
 final class ImapStalling {
@@ -104,6 +104,6 @@ final class ImapStalling {
     }
 
     private static ImapClient login(Victim victim) throws IOException {
-        return ImapClient.login(victim.imap(), victim.user(), SampleCluster.PASSWORD, ANSWER_LIMIT);
+        return ImapClient.login(victim.imap(), victim.user(), RunningSample.PASSWORD, ANSWER_LIMIT);
     }
 }

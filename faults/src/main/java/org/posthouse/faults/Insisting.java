@@ -16,7 +16,7 @@ import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RefusedException;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import picocli.CommandLine.Command;
@@ -77,7 +77,7 @@ final class Insisting extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         long before = ledger().count(Outcome.ACKNOWLEDGED);
         var _ = awaitSafe(cluster);
         List<InetSocketAddress> doors = cluster.smtpDoors();
@@ -103,7 +103,7 @@ final class Insisting extends Campaign {
         expectDigestsAgree(cluster);
     }
 
-    private void once(SampleCluster cluster, int round, Victim victim) throws IOException {
+    private void once(RunningSample cluster, int round, Victim victim) throws IOException {
         ClusterStatus before = awaitSafe(cluster);
         letPass(Duration.ofSeconds(1).plus(upTo(Duration.ofSeconds(1))));
         String name;
@@ -143,13 +143,13 @@ final class Insisting extends Campaign {
     }
 
     /// What was taken in for several virtual servers goes on by itself.
-    private void awaitOnward(SampleCluster cluster) throws IOException {
+    private void awaitOnward(RunningSample cluster) throws IOException {
         long until = System.nanoTime() + ONWARD_LIMIT.toNanos();
-        long lost = ledger().check(Reading.everything(cluster)).lost().count();
+        long lost = ledger().check(ReadBack.everything(cluster)).lost().count();
         while (lost > 0 && System.nanoTime() < until) {
             report().say("%d messages are still on their way", lost);
             letPass(Duration.ofSeconds(2));
-            lost = ledger().check(Reading.everything(cluster)).lost().count();
+            lost = ledger().check(ReadBack.everything(cluster)).lost().count();
         }
     }
 

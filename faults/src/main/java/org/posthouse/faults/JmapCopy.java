@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import okhttp3.HttpUrl;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.TlsClient;
 import rs.ltt.jmap.client.JmapClient;
 import rs.ltt.jmap.client.JmapRequest;
@@ -71,7 +71,7 @@ final class JmapCopy implements AutoCloseable {
 
     JmapCopy(InetSocketAddress https, String user) {
         HttpUrl url = HttpUrl.get("https://localhost:" + https.getPort() + "/.well-known/jmap");
-        client = new JmapClient(user, SampleCluster.PASSWORD, url);
+        client = new JmapClient(user, RunningSample.PASSWORD, url);
     }
 
     /// Has the library trust the sample cluster's certificate. It takes the JVM's trust store, once, when it is
@@ -84,7 +84,7 @@ final class JmapCopy implements AutoCloseable {
             trusted.setCertificateEntry(
                     "sample",
                     TlsClient.over(plain, "TLSv1.3").socket().getSession().getPeerCertificates()[0]);
-            trusted.store(file, SampleCluster.PASSWORD.toCharArray());
+            trusted.store(file, RunningSample.PASSWORD.toCharArray());
         } catch (GeneralSecurityException e) {
             throw new IOException("the front end's certificate cannot be had: " + e.getMessage(), e);
         }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -71,8 +71,8 @@ final class JmapSync extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 1, 1, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 1, 1, Map.of());
     }
 
     @Override
@@ -84,7 +84,7 @@ final class JmapSync extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         fill(cluster, SMALL, Math.max(1, messages / 10));
         fill(cluster, LARGE, messages);
         int port = cluster.await(
@@ -119,16 +119,16 @@ final class JmapSync extends Campaign {
         awaitSafe(cluster);
     }
 
-    private static ImapClient login(SampleCluster cluster, String user) throws IOException {
-        ImapClient imap = ImapClient.login(cluster.imap(1), user, SampleCluster.PASSWORD, REPLY_LIMIT);
+    private static ImapClient login(RunningSample cluster, String user) throws IOException {
+        ImapClient imap = ImapClient.login(cluster.imap(1), user, RunningSample.PASSWORD, REPLY_LIMIT);
         imap.select("INBOX");
         return imap;
     }
 
-    private void fill(SampleCluster cluster, String user, int count) throws IOException {
+    private void fill(RunningSample cluster, String user, int count) throws IOException {
         cluster.command(
-                "user", "add", user, "--weak", "--password=" + SampleCluster.PASSWORD, "--virtual-server=" + SERVER);
-        try (ImapClient imap = ImapClient.login(cluster.imap(1), user, SampleCluster.PASSWORD, REPLY_LIMIT)) {
+                "user", "add", user, "--weak", "--password=" + RunningSample.PASSWORD, "--virtual-server=" + SERVER);
+        try (ImapClient imap = ImapClient.login(cluster.imap(1), user, RunningSample.PASSWORD, REPLY_LIMIT)) {
             imap.command("CREATE Work");
             for (int first = 0; first < count; first += APPENDED_AT_ONCE) {
                 StringBuilder append = new StringBuilder("APPEND INBOX");
@@ -155,7 +155,7 @@ final class JmapSync extends Campaign {
     }
 
     /// In turns, so that both sizes meet the same machine. The first half warms the servers up.
-    private void measure(SampleCluster cluster, InetSocketAddress https, JmapCopy large, ImapClient ofLarge)
+    private void measure(RunningSample cluster, InetSocketAddress https, JmapCopy large, ImapClient ofLarge)
             throws IOException {
         try (JmapCopy small = new JmapCopy(https, SMALL);
                 ImapClient ofSmall = login(cluster, SMALL)) {
@@ -198,7 +198,7 @@ final class JmapSync extends Campaign {
     /// The owner is killed in the middle of the changes, while the client keeps asking.
     ///
     /// @return the longest that it waited, in ms
-    private double round(SampleCluster cluster, int round, JmapCopy copy, ImapClient imap) throws IOException {
+    private double round(RunningSample cluster, int round, JmapCopy copy, ImapClient imap) throws IOException {
         ClusterStatus.Node owner =
                 awaitSafe(cluster).node(awaitHeir(cluster, SERVER).owner());
         report().say("round %d: SIGKILL to %s", round, owner.name());

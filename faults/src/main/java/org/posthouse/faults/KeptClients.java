@@ -15,7 +15,7 @@ import org.posthouse.bench.Table;
 import org.posthouse.faults.Ledger.Outcome;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -93,8 +93,8 @@ final class KeptClients extends Campaign {
 
     /// Replicated, as it is what fails over; one front end, which all clients stay connected to.
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 1, all().size(), Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 1, all().size(), Map.of());
     }
 
     @Override
@@ -112,7 +112,7 @@ final class KeptClients extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         try {
             begin(cluster);
@@ -133,7 +133,7 @@ final class KeptClients extends Campaign {
         var _ = expectKept(cluster, ledger);
     }
 
-    private void begin(SampleCluster cluster) throws IOException {
+    private void begin(RunningSample cluster) throws IOException {
         int number = 0;
         for (KeptClient.Kind client : chosen()) {
             Optional<String> missing = client.missing();
@@ -150,7 +150,7 @@ final class KeptClients extends Campaign {
         }
     }
 
-    private void once(SampleCluster cluster, int round, Way way) throws IOException {
+    private void once(RunningSample cluster, int round, Way way) throws IOException {
         ClusterStatus status = awaitSafe(cluster);
         ClusterStatus.VirtualServer before = awaitHeir(cluster, SERVER);
         String node = before.owner();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.posthouse.bench.Table;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +61,7 @@ final class KillRounds extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         var _ = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
@@ -92,7 +92,7 @@ final class KillRounds extends Campaign {
                         gaps);
     }
 
-    private void once(SampleCluster cluster, Load running, int round, String node) throws IOException {
+    private void once(RunningSample cluster, Load running, int round, String node) throws IOException {
         ClusterStatus before = awaitSafe(cluster);
         List<String> owned = before.ownedBy(node);
         long pid = before.node(node).pid();

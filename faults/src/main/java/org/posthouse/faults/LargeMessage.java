@@ -9,7 +9,7 @@ import org.posthouse.bench.Table;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import picocli.CommandLine.Command;
@@ -51,7 +51,7 @@ final class LargeMessage extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         var _ = awaitSafe(cluster);
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {
@@ -80,7 +80,7 @@ final class LargeMessage extends Campaign {
         return epochs;
     }
 
-    private void deliver(SampleCluster cluster, Ledger ledger, String user, int k) throws IOException {
+    private void deliver(RunningSample cluster, Ledger ledger, String user, int k) throws IOException {
         String id = Long.toHexString(seed()) + "-large-delivered-" + k;
         byte[] message = MarkedMessage.of(id, user, largeBytes);
         long begun = System.nanoTime();
@@ -91,11 +91,11 @@ final class LargeMessage extends Campaign {
         said("delivered", begun);
     }
 
-    private void append(SampleCluster cluster, Ledger ledger, String user, int k) throws IOException {
+    private void append(RunningSample cluster, Ledger ledger, String user, int k) throws IOException {
         String id = Long.toHexString(seed()) + "-large-appended-" + k;
         byte[] message = MarkedMessage.of(id, user, largeBytes);
         long begun = System.nanoTime();
-        try (ImapClient client = ImapClient.login(cluster.imap(1), user, SampleCluster.PASSWORD, LARGE_LIMIT)) {
+        try (ImapClient client = ImapClient.login(cluster.imap(1), user, RunningSample.PASSWORD, LARGE_LIMIT)) {
             var _ = client.append("INBOX", "", message);
             ledger.note(id, user, Ledger.Outcome.ACKNOWLEDGED);
         }

@@ -21,13 +21,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.ForeignSite;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Host;
-import org.posthouse.testkit.MailSite;
 import org.posthouse.testkit.Postfix;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.SmtpClient.Protocol;
@@ -102,8 +102,8 @@ final class Leaving extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return small ? new SampleCluster.Layout(3, 1, ways.contains(Way.DRAIN) ? 2 : 1, 2, Map.of()) : super.layout();
+    RunningSample.Layout layout() {
+        return small ? new RunningSample.Layout(3, 1, ways.contains(Way.DRAIN) ? 2 : 1, 2, Map.of()) : super.layout();
     }
 
     @Override
@@ -120,7 +120,7 @@ final class Leaving extends Campaign {
     void run() throws IOException {
         if (postfix) {
             try (Host host = Host.loopback(parent())) {
-                MailSite site = MailSite.on(host, "far.example");
+                ForeignSite site = ForeignSite.on(host, "far.example");
                 int port = FreePorts.one();
                 Postfix.receive(site, port);
                 run(port, site::collect);
@@ -136,7 +136,7 @@ final class Leaving extends Campaign {
     }
 
     private void run(int port, Relay relay) throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Files.writeString(cluster.folder().resolve("outgoing"), "127.0.0.1:" + port);
         var _ = cluster.command("user", "limit", "--default", "none");
         var _ = awaitSafe(cluster);
@@ -175,7 +175,7 @@ final class Leaving extends Campaign {
         }
     }
 
-    private void once(SampleCluster cluster, int round) throws IOException {
+    private void once(RunningSample cluster, int round) throws IOException {
         ClusterStatus before = awaitSafe(cluster);
         List<ClusterStatus.VirtualServer> servers = before.virtualServers();
         ClusterStatus.VirtualServer server = servers.get(random().nextInt(servers.size()));
@@ -236,7 +236,7 @@ final class Leaving extends Campaign {
     }
 
     /// Until the queues are empty and nothing more comes: what is sent twice comes last.
-    private void awaitLeft(SampleCluster cluster, Relay relay) throws IOException {
+    private void awaitLeft(RunningSample cluster, Relay relay) throws IOException {
         var _ = awaitSafe(cluster);
         long until = System.nanoTime() + LEFT_WITHIN.toNanos();
         boolean done = false;
@@ -261,7 +261,7 @@ final class Leaving extends Campaign {
                         cluster.command("queue", "list", "--max", "5").strip());
     }
 
-    private void judge(SampleCluster cluster) throws IOException {
+    private void judge(RunningSample cluster) throws IOException {
         List<String> lost =
                 taken.stream().filter(id -> !arrived.contains(id)).sorted().toList();
         report().expect(!taken.isEmpty() && lost.isEmpty(), "each of %d messages arrived; not: %s", taken.size(), lost);

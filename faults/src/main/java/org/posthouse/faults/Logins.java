@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -47,7 +47,7 @@ final class Logins extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(new SampleCluster.Layout(3, 2, 2, count, Map.of()));
+        RunningSample cluster = start(new RunningSample.Layout(3, 2, 2, count, Map.of()));
         List<String> users = addUsers(cluster);
         List<String> before = awaitSafe(cluster).epochs();
         Figures first = logIn(cluster, users, count);
@@ -71,7 +71,7 @@ final class Logins extends Campaign {
     }
 
     /// Sample users will not do: they share one hash, which is checked once for all.
-    private List<String> addUsers(SampleCluster cluster) throws IOException {
+    private List<String> addUsers(RunningSample cluster) throws IOException {
         List<String> users = IntStream.rangeClosed(1, count)
                 .mapToObj(k -> "person" + k + "@example.org")
                 .toList();
@@ -88,7 +88,7 @@ final class Logins extends Campaign {
         return "that of " + user;
     }
 
-    private Figures logIn(SampleCluster cluster, List<String> users, int atOnce) throws IOException {
+    private Figures logIn(RunningSample cluster, List<String> users, int atOnce) throws IOException {
         Queue<Double> millis = new ConcurrentLinkedQueue<>();
         for (List<String> some :
                 users.stream().gather(Gatherers.windowFixed(atOnce)).toList()) {

@@ -38,13 +38,14 @@ final class MachineFaults {
     }
 
     private final MachineCluster cluster;
-    private final Report report;
+    private final CampaignReport report;
     private final Duration lasting;
     private final Duration validity;
     private final Path authorityCopy;
 
     /// @param validity of certificates
-    MachineFaults(MachineCluster cluster, Report report, Duration lasting, Duration validity) throws IOException {
+    MachineFaults(MachineCluster cluster, CampaignReport report, Duration lasting, Duration validity)
+            throws IOException {
         this.cluster = cluster;
         this.report = report;
         this.lasting = lasting;

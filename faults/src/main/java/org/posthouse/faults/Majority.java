@@ -16,7 +16,7 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RefusedException;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import picocli.CommandLine.Command;
@@ -48,7 +48,7 @@ final class Majority extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         ClusterStatus before = awaitSafe(cluster);
         Map<String, String> users = cluster.users();
@@ -133,7 +133,7 @@ final class Majority extends Campaign {
                 .orElseThrow(() -> new IllegalStateException("no user on " + server));
     }
 
-    private void expectGoesOn(SampleCluster cluster, Ledger ledger, String server, String user, long since)
+    private void expectGoesOn(RunningSample cluster, Ledger ledger, String server, String user, long since)
             throws IOException {
         String id = Long.toHexString(seed()) + "-goes-on-" + server + "-" + Long.toHexString(since);
         IOException last = new IOException("not tried");
@@ -157,7 +157,7 @@ final class Majority extends Campaign {
         report().failed(server + " takes no mail: " + last.getMessage());
     }
 
-    private void expectRefused(SampleCluster cluster, Ledger ledger, String server, String user) throws IOException {
+    private void expectRefused(RunningSample cluster, Ledger ledger, String server, String user) throws IOException {
         try {
             expectMailRefused(cluster, ledger, server, user);
         } catch (SocketTimeoutException e) {
@@ -166,7 +166,7 @@ final class Majority extends Campaign {
             expectMailRefused(cluster, ledger, server, user);
         }
         long login = System.nanoTime();
-        try (ImapClient client = ImapClient.login(cluster.imap(1), user, SampleCluster.PASSWORD, REFUSAL_LIMIT)) {
+        try (ImapClient client = ImapClient.login(cluster.imap(1), user, RunningSample.PASSWORD, REFUSAL_LIMIT)) {
             var _ = client.select("INBOX");
             report().failed("IMAP served " + user + " on " + server + " without a majority");
         } catch (RefusedException e) {
@@ -179,7 +179,7 @@ final class Majority extends Campaign {
         }
     }
 
-    private void expectMailRefused(SampleCluster cluster, Ledger ledger, String server, String user)
+    private void expectMailRefused(RunningSample cluster, Ledger ledger, String server, String user)
             throws IOException {
         long begun = System.nanoTime();
         try (SmtpClient client = SmtpClient.connect(Protocol.SMTP, cluster.smtp(1), REFUSAL_LIMIT)) {
@@ -199,7 +199,7 @@ final class Majority extends Campaign {
         }
     }
 
-    private void expectStatusSaysWhy(SampleCluster cluster, List<String> stopped) throws IOException {
+    private void expectStatusSaysWhy(RunningSample cluster, List<String> stopped) throws IOException {
         ClusterStatus status =
                 cluster.await("status tells of " + stopped, Duration.ofSeconds(30), now -> stopped.stream()
                         .allMatch(name -> now.virtualServer(name)

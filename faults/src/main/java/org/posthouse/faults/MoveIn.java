@@ -24,14 +24,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.posthouse.bench.OldMail;
+import org.posthouse.link.Authority;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.SmtpClient;
-import org.posthouse.wire.Authority;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -56,7 +56,7 @@ final class MoveIn extends Campaign {
     private final List<MovingUser> users = new ArrayList<>();
     private final Set<String> relayed = ConcurrentHashMap.newKeySet();
     private final Set<String> relayedTwice = ConcurrentHashMap.newKeySet();
-    private SampleCluster cluster;
+    private RunningSample cluster;
 
     private interface Step {
         void run() throws IOException;
@@ -73,8 +73,8 @@ final class MoveIn extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 1, 1, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 1, 1, Map.of());
     }
 
     @Override
@@ -116,8 +116,10 @@ final class MoveIn extends Campaign {
                 "the replicas stand at the same index",
                 SAFE_LIMIT,
                 now -> now.safe()
-                        && now.virtualServer("vs1").filter(Digests::comparable).isPresent());
-        report().expect(Digests.agree(settled.virtualServer("vs1").orElseThrow()), "the replicas agree");
+                        && now.virtualServer("vs1")
+                                .filter(ReplicaDigests::comparable)
+                                .isPresent());
+        report().expect(ReplicaDigests.agree(settled.virtualServer("vs1").orElseThrow()), "the replicas agree");
     }
 
     private void addUsers(Dovecot old, Path files) throws IOException {

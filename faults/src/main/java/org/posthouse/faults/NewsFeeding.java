@@ -13,7 +13,7 @@ import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Inn;
 import org.posthouse.testkit.NntpClient;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -56,8 +56,8 @@ final class NewsFeeding extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 1, 1, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 1, 1, Map.of());
     }
 
     @Override
@@ -67,7 +67,7 @@ final class NewsFeeding extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         awaitSafe(cluster);
         for (String user : List.of(READER, PEER)) {
             cluster.command(
@@ -75,18 +75,18 @@ final class NewsFeeding extends Campaign {
                     "add",
                     user,
                     "--weak",
-                    "--password=" + SampleCluster.PASSWORD,
+                    "--password=" + RunningSample.PASSWORD,
                     "--virtual-server=" + SERVER);
         }
         cluster.command("folder", "create", FOLDER, "--newsgroup=" + GROUP, "--server=" + SERVER);
         cluster.command("folder", "grant", FOLDER, READER, "author", "--server=" + SERVER);
-        var ours = new Inn.Downstream(SERVER + ".example.org", cluster.news(1), PEER, SampleCluster.PASSWORD);
+        var ours = new Inn.Downstream(SERVER + ".example.org", cluster.news(1), PEER, RunningSample.PASSWORD);
         try (Inn inn = Inn.start(parent(), List.of(GROUP), Optional.of(ours));
                 NntpClient atInn = NntpClient.connect(inn.readers(), REPLY_LIMIT);
                 NntpClient atHome = NntpClient.connect(cluster.news(1), REPLY_LIMIT)) {
             String to = "--to=127.0.0.1:" + inn.transit().getPort();
             cluster.command("feed", "add", Inn.SITE, "--groups=" + GROUP, "--account=" + PEER, to);
-            atHome.login(READER, SampleCluster.PASSWORD);
+            atHome.login(READER, RunningSample.PASSWORD);
             Duration pause = Duration.ofSeconds(1).dividedBy(rate);
             try (NewsUser here = new NewsUser("here", atHome, GROUP, pause, random().nextLong());
                     NewsUser there = new NewsUser("inn", atInn, GROUP, pause, random().nextLong())) {
@@ -107,11 +107,13 @@ final class NewsFeeding extends Campaign {
                 "the replicas stand at the same index",
                 SAFE_LIMIT,
                 now -> now.safe()
-                        && now.virtualServer(SERVER).filter(Digests::comparable).isPresent());
-        report().expect(Digests.agree(settled.virtualServer(SERVER).orElseThrow()), "the replicas agree");
+                        && now.virtualServer(SERVER)
+                                .filter(ReplicaDigests::comparable)
+                                .isPresent());
+        report().expect(ReplicaDigests.agree(settled.virtualServer(SERVER).orElseThrow()), "the replicas agree");
     }
 
-    private void round(SampleCluster cluster, int round, NewsUser here, NewsUser there) throws IOException {
+    private void round(RunningSample cluster, int round, NewsUser here, NewsUser there) throws IOException {
         ClusterStatus status = awaitSafe(cluster);
         ClusterStatus.Node owner = status.node(awaitHeir(cluster, SERVER).owner());
         awaitFlow(here, there);

@@ -15,7 +15,7 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Pop3Client;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -69,16 +69,16 @@ final class Pop3Downloads extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 1, 1, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 1, 1, Map.of());
     }
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         cluster.command("resource", "create", SERVER + "/pop3", "--type=pop3", "--online");
         cluster.command(
-                "user", "add", USER, "--weak", "--password=" + SampleCluster.PASSWORD, "--virtual-server=" + SERVER);
+                "user", "add", USER, "--weak", "--password=" + RunningSample.PASSWORD, "--virtual-server=" + SERVER);
         fill(cluster);
         cluster.await("the front ends offer POP3", SAFE_LIMIT, now -> now.frontEnds().stream()
                 .allMatch(each -> each.ports().containsKey("pop3")));
@@ -99,7 +99,7 @@ final class Pop3Downloads extends Campaign {
             }
         }
         try (Pop3Client client = Pop3Client.connect(cluster.pop3(1), REPLY_LIMIT)) {
-            client.login(USER, SampleCluster.PASSWORD);
+            client.login(USER, RunningSample.PASSWORD);
             report().expect(client.uidls().isEmpty(), "the maildrop is empty");
         }
         Set<String> distinct = new HashSet<>(downloaded);
@@ -112,12 +112,14 @@ final class Pop3Downloads extends Campaign {
                 "the replicas stand at the same index",
                 SAFE_LIMIT,
                 now -> now.safe()
-                        && now.virtualServer(SERVER).filter(Digests::comparable).isPresent());
-        report().expect(Digests.agree(settled.virtualServer(SERVER).orElseThrow()), "the replicas agree");
+                        && now.virtualServer(SERVER)
+                                .filter(ReplicaDigests::comparable)
+                                .isPresent());
+        report().expect(ReplicaDigests.agree(settled.virtualServer(SERVER).orElseThrow()), "the replicas agree");
     }
 
-    private void fill(SampleCluster cluster) throws IOException {
-        try (ImapClient imap = ImapClient.login(cluster.imap(1), USER, SampleCluster.PASSWORD, REPLY_LIMIT)) {
+    private void fill(RunningSample cluster) throws IOException {
+        try (ImapClient imap = ImapClient.login(cluster.imap(1), USER, RunningSample.PASSWORD, REPLY_LIMIT)) {
             for (int i = 0; i < rounds * messages; i++) {
                 boolean isLong = i % messages == messages / 2 && Moment.of(i / messages) == Moment.INSIDE_A_MESSAGE;
                 sent.add("pop-" + i);
@@ -131,7 +133,7 @@ final class Pop3Downloads extends Campaign {
 
     /// Half of its messages one by one, the others pipelined.
     private void session(Pop3Client client, int round, long owner, String signal) throws IOException {
-        client.login(USER, SampleCluster.PASSWORD);
+        client.login(USER, RunningSample.PASSWORD);
         List<String> uidls = client.uidls();
         if (round > 0) {
             report().expect(uidls.equals(left), "what was deleted is gone, the other %d have their UIDLs", left.size());

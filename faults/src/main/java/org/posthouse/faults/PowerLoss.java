@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,7 +45,7 @@ final class PowerLoss extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout().with("POSTHOUSE_FLUSH_BYTES", Long.toString(flushBytes)));
+        RunningSample cluster = start(layout().with("POSTHOUSE_FLUSH_BYTES", Long.toString(flushBytes)));
         Ledger ledger = ledger();
         Figures back = new Figures();
         var _ = awaitSafe(cluster);
@@ -64,7 +64,7 @@ final class PowerLoss extends Campaign {
         report().say("all virtual servers writing again after the kill: %s", back);
     }
 
-    private void once(SampleCluster cluster, Ledger ledger, Load running, Figures back, int round) throws IOException {
+    private void once(RunningSample cluster, Ledger ledger, Load running, Figures back, int round) throws IOException {
         ClusterStatus before = cluster.await("every virtual server is online", SAFE_LIMIT, ClusterStatus::online);
         letPass(Duration.ofMillis(500).plus(upTo(Duration.ofSeconds(3))));
         long killed = System.nanoTime();
@@ -81,7 +81,7 @@ final class PowerLoss extends Campaign {
             }
         }
         back.add((System.nanoTime() - killed) / 1e6);
-        long there = Reading.count(cluster);
+        long there = ReadBack.count(cluster);
         lull().end();
         report().expect(
                         there >= acknowledged,

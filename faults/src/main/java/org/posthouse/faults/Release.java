@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import org.posthouse.bench.Machine;
+import org.posthouse.bench.Conditions;
 import org.posthouse.bench.Table;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -111,7 +111,7 @@ final class Release implements Callable<Integer> {
         Path folder = Files.createDirectories(
                 logs == null ? Path.of(System.getProperty("posthouse.root", "."), "target", "release") : logs);
         out.printf("Posthouse faults: every campaign (seed %d), stories in %s%n", seed, folder);
-        out.print(Machine.conditions(parent, Duration.ofSeconds(1)));
+        out.print(Conditions.conditions(parent, Duration.ofSeconds(1)));
         out.flush();
         Table table = new Table("campaign", "verdict", "minutes", "figures");
         List<Integer> codes = new ArrayList<>();

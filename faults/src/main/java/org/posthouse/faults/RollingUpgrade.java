@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.posthouse.testkit.ClusterStatus;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,7 +35,7 @@ final class RollingUpgrade extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         Map<String, Long> before = pids(awaitSafe(cluster));
         try (Load running = Load.start(cluster, ledger, load.pace(), seed())) {

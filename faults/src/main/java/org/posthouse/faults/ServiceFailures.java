@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ClusterStatus.VirtualServer;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -39,7 +39,7 @@ final class ServiceFailures extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         ClusterStatus before = awaitSafe(cluster);
         String owner = server(before).owner();
         Ledger ledger = new Ledger();
@@ -94,7 +94,7 @@ final class ServiceFailures extends Campaign {
         expectDigestsAgree(cluster);
     }
 
-    private void fail(SampleCluster cluster) throws IOException {
+    private void fail(RunningSample cluster) throws IOException {
         report().say("%s", cluster.command("resource", "fail", SERVICE).strip());
     }
 

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// An IMAP session that asks NOOP all the time and logs in again when it is cut: what a client sees of a failover.
 final class SessionWatch implements AutoCloseable {
@@ -38,7 +38,7 @@ final class SessionWatch implements AutoCloseable {
     }
 
     private ImapClient logIn() throws IOException {
-        ImapClient client = ImapClient.login(address, user, SampleCluster.PASSWORD, ANSWER_LIMIT);
+        ImapClient client = ImapClient.login(address, user, RunningSample.PASSWORD, ANSWER_LIMIT);
         try {
             var _ = client.select("INBOX");
             return client;

@@ -14,7 +14,7 @@ import org.posthouse.bench.Table;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,8 +63,8 @@ final class SharedOwner extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 2, 2, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 2, 2, Map.of());
     }
 
     @Override
@@ -74,7 +74,7 @@ final class SharedOwner extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         create(cluster);
         Ledger ledger = ledger();
         var _ = awaitSafe(cluster);
@@ -98,7 +98,7 @@ final class SharedOwner extends Campaign {
         report().table("Longest time without an acknowledged write", table);
     }
 
-    private void create(SampleCluster cluster) throws IOException {
+    private void create(RunningSample cluster) throws IOException {
         List<ClusterStatus.VirtualServer> others = cluster.status().virtualServers();
         name = "vs" + (others.size() + 1);
         Path folder = Files.createDirectory(cluster.folder().resolve("shared"));
@@ -115,7 +115,7 @@ final class SharedOwner extends Campaign {
         }
     }
 
-    private void once(SampleCluster cluster, Load running, int round, Way way) throws IOException {
+    private void once(RunningSample cluster, Load running, int round, Way way) throws IOException {
         ClusterStatus.VirtualServer before =
                 awaitSafe(cluster).virtualServer(name).orElseThrow();
         long pid = cluster.status().node(before.owner()).pid();

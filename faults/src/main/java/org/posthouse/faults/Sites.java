@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.testkit.Exim;
+import org.posthouse.testkit.ForeignSite;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MachineCluster;
-import org.posthouse.testkit.MailSite;
 import org.posthouse.testkit.Postfix;
 import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.RunningCluster;
@@ -55,8 +55,8 @@ final class Sites extends Campaign {
     private int nodes;
 
     private MachineCluster cluster;
-    private MailSite postfix;
-    private MailSite exim;
+    private ForeignSite postfix;
+    private ForeignSite exim;
     private String publicAddress;
     private int sent;
 
@@ -127,8 +127,8 @@ final class Sites extends Campaign {
     }
 
     private void startOthers() throws IOException {
-        postfix = MailSite.on(cluster.host("s1"), "postfix.example");
-        exim = MailSite.on(cluster.host("s2"), "exim.example");
+        postfix = ForeignSite.on(cluster.host("s1"), "postfix.example");
+        exim = ForeignSite.on(cluster.host("s2"), "exim.example");
         String ours = cluster.command("domain", "dns", OURS);
         report().print(ours);
         SignedDns dns = SignedDns.start(
@@ -259,8 +259,8 @@ final class Sites extends Campaign {
     /// @return its subject
     private String send(String from, String to) throws IOException {
         String subject = "sites-" + ++sent + "-" + seed();
-        try (SmtpClient client =
-                connect(from.equals(USER) ? publicAddress : siteOf(from).host().address(), MailSite.SUBMISSION_PORT)) {
+        try (SmtpClient client = connect(
+                from.equals(USER) ? publicAddress : siteOf(from).host().address(), ForeignSite.SUBMISSION_PORT)) {
             if (from.equals(USER)) {
                 client.startTls();
                 client.login(USER, RunningCluster.PASSWORD);
@@ -302,7 +302,7 @@ final class Sites extends Campaign {
         return (header.replace("\n", "\r\n") + BODY).getBytes(UTF_8);
     }
 
-    private MailSite siteOf(String address) {
+    private ForeignSite siteOf(String address) {
         return address.endsWith(postfix.domain()) ? postfix : exim;
     }
 

@@ -16,7 +16,7 @@ import org.posthouse.faults.Abuse.Misbehaved;
 import org.posthouse.faults.Abuse.Probe;
 import org.posthouse.faults.Abuse.Victim;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import org.posthouse.testkit.SmtpClient.Reply;
@@ -240,7 +240,7 @@ final class SmtpAbuse {
     }
 
     private static long messages(Victim victim) throws IOException {
-        try (ImapClient client = ImapClient.login(victim.imap(), victim.user(), SampleCluster.PASSWORD, ANSWER_LIMIT)) {
+        try (ImapClient client = ImapClient.login(victim.imap(), victim.user(), RunningSample.PASSWORD, ANSWER_LIMIT)) {
             return client.messages("INBOX");
         }
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.testkit.ClusterStatus;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,7 +58,7 @@ final class Starve extends Campaign {
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         ClusterStatus begun = awaitSafe(cluster);
         Map<String, String> epochs = epochs(begun);
@@ -98,7 +98,7 @@ final class Starve extends Campaign {
     }
 
     /// How many have another epoch than before.
-    private int changed(Map<String, String> epochs, SampleCluster cluster) {
+    private int changed(Map<String, String> epochs, RunningSample cluster) {
         try {
             int changes = 0;
             for (Map.Entry<String, String> now : epochs(cluster.status()).entrySet()) {

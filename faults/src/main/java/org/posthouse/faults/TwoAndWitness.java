@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.posthouse.testkit.ClusterStatus.VirtualServer;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,13 +34,13 @@ final class TwoAndWitness extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(2, 1, 1, 4, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(2, 1, 1, 4, Map.of());
     }
 
     @Override
     void run() throws IOException {
-        SampleCluster cluster = start(layout());
+        RunningSample cluster = start(layout());
         report().say("%s", cluster.addWitness().strip());
         var _ = awaitSafe(cluster);
         Ledger ledger = new Ledger();
@@ -75,18 +75,18 @@ final class TwoAndWitness extends Campaign {
         expectDigestsAgree(cluster);
     }
 
-    private static String owner(SampleCluster cluster) throws IOException {
+    private static String owner(RunningSample cluster) throws IOException {
         return cluster.status().virtualServer("vs1").map(VirtualServer::owner).orElse("");
     }
 
-    private long lose(SampleCluster cluster, String node) throws IOException {
+    private long lose(RunningSample cluster, String node) throws IOException {
         long pid = cluster.status().node(node).pid();
         long now = System.nanoTime();
         report().expect(Processes.kill(pid), "%s (pid %d) killed", node, pid);
         return now;
     }
 
-    private void returns(SampleCluster cluster, String node) throws IOException {
+    private void returns(RunningSample cluster, String node) throws IOException {
         cluster.startNode(node);
         long begun = System.nanoTime();
         var _ = awaitSafe(cluster);

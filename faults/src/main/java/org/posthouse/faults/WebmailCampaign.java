@@ -17,7 +17,7 @@ import org.posthouse.faults.Chromium.Look;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,7 +43,7 @@ final class WebmailCampaign extends Campaign {
     @Option(names = "--looks", split = ",", paramLabel = "LOOK", description = "Only some of ${COMPLETION-CANDIDATES}.")
     private List<Look> looks = List.of(Look.values());
 
-    private SampleCluster cluster;
+    private RunningSample cluster;
     private WebmailTab tab;
     private String killed;
 
@@ -58,8 +58,8 @@ final class WebmailCampaign extends Campaign {
     }
 
     @Override
-    SampleCluster.Layout layout() {
-        return new SampleCluster.Layout(3, 1, 1, 1, Map.of());
+    RunningSample.Layout layout() {
+        return new RunningSample.Layout(3, 1, 1, 1, Map.of());
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.posthouse.faults.Chromium.Look;
 /// The webmail in a browser, used by its visible words and labels.
 ///
 /// @param looks in which each page is checked and pictured
-record WebmailTab(Chromium browser, Report report, Optional<Path> pictures, List<Look> looks) {
+record WebmailTab(Chromium browser, CampaignReport report, Optional<Path> pictures, List<Look> looks) {
     /// Lighthouse's "slow 4G".
     static final int SLOW_BITS_PER_SECOND = 1_600_000;
 

@@ -1,7 +1,7 @@
 /// Real processes under faults: campaigns that break a sample cluster and check what ARCHITECTURE.md promises.
 ///
 /// `./posthouse faults NAME` ([FaultsCommand]) runs one. Each starts its own cluster through `./posthouse up` in a
-/// temporary folder on free ports, puts a [Load] on it, does its faults, reads everything back by IMAP ([Reading])
+/// temporary folder on free ports, puts a [Load] on it, does its faults, reads everything back by IMAP ([ReadBack])
 /// and lets the [Ledger] compare every answer with what is there. An *expectation* that fails fails the campaign; a
 /// *goal* (a time, a ratio) is printed, and fails it under `--strict` only.
 ///

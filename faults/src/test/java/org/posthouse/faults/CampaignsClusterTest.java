@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
 /// Campaigns in short form, on one sample cluster of real processes. Each checks what all before it have sent, too.
@@ -26,12 +26,12 @@ import org.posthouse.testkit.Wait;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CampaignsClusterTest {
     /// Its index is flushed often, so that a power loss finds the files in every state.
-    private static final ShortForm CAMPAIGNS = new ShortForm(folder -> SampleCluster.start(
-            folder, new SampleCluster.Layout(3, 2, 2, 4, Map.of("POSTHOUSE_FLUSH_BYTES", "262144"))));
+    private static final ShortForm CAMPAIGNS = new ShortForm(folder -> RunningSample.start(
+            folder, new RunningSample.Layout(3, 2, 2, 4, Map.of("POSTHOUSE_FLUSH_BYTES", "262144"))));
 
     @BeforeAll
     static void launcherIsThere() {
-        Optional<String> missing = SampleCluster.missing();
+        Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
     }
 
@@ -55,7 +55,7 @@ class CampaignsClusterTest {
         var cluster = CAMPAIGNS.cluster();
         String user = "user1@example.org";
         String key = "--key-file=" + scratch.resolve("key");
-        try (ImapClient imap = ImapClient.login(cluster.imapDoor(user), user, SampleCluster.PASSWORD, Wait.PATIENCE)) {
+        try (ImapClient imap = ImapClient.login(cluster.imapDoor(user), user, RunningSample.PASSWORD, Wait.PATIENCE)) {
             imap.command("CREATE Lost");
             imap.append("Lost", "", "Subject: lost\r\n\r\n".getBytes(UTF_8));
             String owner = cluster.status()
@@ -142,6 +142,6 @@ class CampaignsClusterTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void theManualsEverydayCommandsWork(@TempDir Path scratch) throws IOException {
-        new ManualCommands((SampleCluster) CAMPAIGNS.cluster(), scratch).run("everyday");
+        new ManualCommands((RunningSample) CAMPAIGNS.cluster(), scratch).run("everyday");
     }
 }

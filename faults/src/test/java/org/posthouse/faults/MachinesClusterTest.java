@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.posthouse.testkit.MachineCluster;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// Campaigns in short form on machines of their own, joined by token: links that are cut and addresses that move are
 /// there only.
@@ -27,7 +27,7 @@ class MachinesClusterTest {
 
     @BeforeAll
     static void launcherIsThere() {
-        Optional<String> missing = SampleCluster.missing();
+        Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
 /// The manual's commands work on a sample cluster, each typed as soon as the one before has returned.
@@ -44,11 +44,11 @@ class ManualClusterTest {
 
     @Test
     void thePagesCommandsWork() throws IOException {
-        Optional<String> missing = SampleCluster.missing();
+        Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
         FaultsCommand.commandsInside();
-        try (SampleCluster cluster =
-                SampleCluster.start(folder.resolve("data"), new SampleCluster.Layout(3, 1, 2, 1, Map.of()))) {
+        try (RunningSample cluster =
+                RunningSample.start(folder.resolve("data"), new RunningSample.Layout(3, 1, 2, 1, Map.of()))) {
             ManualCommands commands = new ManualCommands(cluster, folder);
             for (String page : PAGES.split("\\s+")) {
                 commands.run(page);
@@ -58,12 +58,12 @@ class ManualClusterTest {
 
     @Test
     void theTourWorksTypedLineByLine() throws Exception {
-        Optional<String> missing = SampleCluster.missing();
+        Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        Path root = SampleCluster.launcher().orElseThrow();
+        Path root = RunningSample.launcher().orElseThrow();
         List<String> lines = ManualPage.named("tour").blockLines("");
         assertThat(lines).anyMatch(OWNS.asPredicate());
-        try (SampleCluster cluster = SampleCluster.start(folder.resolve("data"), SampleCluster.Layout.standard())) {
+        try (RunningSample cluster = RunningSample.start(folder.resolve("data"), RunningSample.Layout.standard())) {
             InetSocketAddress smtp = cluster.smtp(1);
             for (String line : lines) {
                 boolean known = line.startsWith("./posthouse ") || Files.exists(Path.of("/usr/bin/swaks"));
@@ -85,9 +85,9 @@ class ManualClusterTest {
 
     @Test
     void upEndsWhenDownIsGivenInAnotherTerminal() throws Exception {
-        Optional<Path> root = SampleCluster.launcher();
+        Optional<Path> root = RunningSample.launcher();
         assumeTrue(root.isPresent(), "skipped: no ./posthouse found");
-        try (SampleCluster cluster = SampleCluster.start(folder.resolve("data"), SampleCluster.Layout.single())) {
+        try (RunningSample cluster = RunningSample.start(folder.resolve("data"), RunningSample.Layout.single())) {
             cluster.command("down");
             Path said = folder.resolve("said");
             Process up = begin("exec " + root.get().resolve("posthouse") + " up", said);

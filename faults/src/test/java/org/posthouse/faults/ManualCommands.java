@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 
@@ -21,7 +21,7 @@ import org.posthouse.testkit.Wait;
 /// the users that the others mention.
 ///
 /// @param scratch stands in for the files and folders that the pages name
-record ManualCommands(SampleCluster cluster, Path scratch) {
+record ManualCommands(RunningSample cluster, Path scratch) {
     private static final String ANN = "ann@example.org";
     private static final String PASSWORD = "open-sesame-4711";
 

@@ -45,7 +45,7 @@ class PackagingTest {
         Path lib = folder.resolve("over there/lib/posthouse/lib");
         assertThat(sh("'over there/bin/posthouse' status"))
                 .contains("-XX:AOTCache=" + lib + "/posthouse.aot")
-                .endsWith("-cp " + lib + "/b.jar:" + lib + "/a.jar org.posthouse.app.Main status");
+                .endsWith("-cp " + lib + "/b.jar:" + lib + "/a.jar org.posthouse.cli.Main status");
         assertThat(Files.getLastModifiedTime(lib.resolve("a.jar")).toMillis())
                 .as("the time by which the AOT cache knows a jar")
                 .isEqualTo(1_000_000_000_000L);
@@ -86,11 +86,11 @@ class PackagingTest {
 
     @Test
     void everyLibraryLiesInTheCheckoutAndHasItsLicenceListed() throws IOException {
-        assumeTrue(Files.exists(ROOT.resolve("app/target/libraries")), "app is not packaged");
+        assumeTrue(Files.exists(ROOT.resolve("cli/target/libraries")), "app is not packaged");
         List<String> listed = firstWords("packaging/licenses/libraries.txt");
         for (String entry :
-                Files.readString(ROOT.resolve("app/target/classpath")).split(":")) {
-            assertThat(entry).startsWith("app/target/");
+                Files.readString(ROOT.resolve("cli/target/classpath")).split(":")) {
+            assertThat(entry).startsWith("cli/target/");
             String jar = Path.of(entry).getFileName().toString();
             if (Files.notExists(ROOT.resolve(jar.split("-")[0], "pom.xml"))) {
                 assertThat(listed)

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.SampleCluster;
+import org.posthouse.testkit.RunningSample;
 
 /// A machine that is suspended for some seconds, or moved to another host, while nobody takes over from it.
 @Tag("cluster")
@@ -24,13 +24,13 @@ class PauseClusterTest {
 
     @Test
     void aPauseOfASingleNodeCutsNoSession() throws IOException {
-        Optional<String> missing = SampleCluster.missing();
+        Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        try (SampleCluster cluster = SampleCluster.start(folder.resolve("one"), SampleCluster.Layout.single())) {
+        try (RunningSample cluster = RunningSample.start(folder.resolve("one"), RunningSample.Layout.single())) {
             InetSocketAddress imap = cluster.imap(1);
             String epoch = epoch(cluster);
             try (ImapClient session =
-                    ImapClient.login(imap, "user1@example.org", SampleCluster.PASSWORD, Duration.ofSeconds(30))) {
+                    ImapClient.login(imap, "user1@example.org", RunningSample.PASSWORD, Duration.ofSeconds(30))) {
                 cluster.command("node", "freeze", "n1");
                 // Longer than every timeout of elections; shows too that the node stands still.
                 assertThatThrownBy(() -> ImapClient.connect(imap, Duration.ofSeconds(3)))
@@ -42,7 +42,7 @@ class PauseClusterTest {
         }
     }
 
-    private static String epoch(SampleCluster cluster) throws IOException {
+    private static String epoch(RunningSample cluster) throws IOException {
         return cluster.status().virtualServer("vs1").orElseThrow().epoch();
     }
 }

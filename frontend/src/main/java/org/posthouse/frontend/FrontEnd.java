@@ -17,24 +17,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.cluster.LoginOffer;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.imap.ImapServer;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.Tunnel;
+import org.posthouse.login.LoginFailure;
 import org.posthouse.nntp.NewsServer;
 import org.posthouse.pop3.Pop3Server;
 import org.posthouse.session.SessionServer;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.RemoteReception;
-import org.posthouse.smtp.Role;
+import org.posthouse.smtp.SmtpRole;
 import org.posthouse.smtp.SmtpServer;
 import org.posthouse.smtp.SpoolSpace;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Links;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginFailure;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerIdentity;
 import org.posthouse.wire.ServiceGate;
-import org.posthouse.wire.Tunnel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -214,8 +214,8 @@ public final class FrontEnd implements AutoCloseable {
         return Listener.open(
                 plan,
                 switch (port) {
-                    case SMTP -> client -> smtp.serve(client, Role.RECEIVING, reception);
-                    case SUBMISSION, SUBMISSIONS -> client -> smtp.serve(client, Role.SUBMISSION, reception);
+                    case SMTP -> client -> smtp.serve(client, SmtpRole.RECEIVING, reception);
+                    case SUBMISSION, SUBMISSIONS -> client -> smtp.serve(client, SmtpRole.SUBMISSION, reception);
                     case IMAP, IMAPS -> client -> serve(imap, client);
                     case POP3, POP3S -> client -> serve(pop3, client);
                     case NNTP, NNTPS -> client -> serve(news, client);

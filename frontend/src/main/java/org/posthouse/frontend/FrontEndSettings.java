@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.posthouse.imap.ImapSettings;
+import org.posthouse.link.LinkSettings;
 import org.posthouse.smtp.RemoteReception;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.Balancers;
-import org.posthouse.wire.LinkSettings;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TlsIdentity;
 

@@ -6,7 +6,7 @@ import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
-import org.posthouse.wire.LinkStream;
+import org.posthouse.link.LinkStream;
 
 /// One relayed request's stream to a node.
 final class HttpNodeSide implements AutoCloseable {

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

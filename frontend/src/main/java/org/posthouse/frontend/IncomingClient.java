@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.posthouse.link.Link;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingPolicy;
 import org.posthouse.smtp.IncomingService;
-import org.posthouse.wire.Link;
 
 /// The cluster as a front end's checks of incoming mail reach it. While mail comes, one session a second asks any
 /// node for the policy; the newest that was heard holds, also while no node answers.

@@ -10,12 +10,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.posthouse.directory.DirectoryClient.Verified;
 import org.posthouse.frontend.WebCredentials.Authorization;
 import org.posthouse.frontend.WebCredentials.Cookie;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
+import org.posthouse.login.AccessLog.Result;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.session.LoginGate;
-import org.posthouse.wire.AccessLog.Result;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Opening;
 
 /// Finds out whose a request is, by asking any node, and slows down who guesses. Answers are kept for a while. They
 /// only show the way: the owner checks the credentials of every request itself.

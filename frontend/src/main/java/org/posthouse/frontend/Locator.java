@@ -16,13 +16,13 @@ import java.util.function.Supplier;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.DirectoryClient.Located;
 import org.posthouse.directory.DirectoryClient.Verified;
+import org.posthouse.link.Link;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.smtp.AddressBook;
 import org.posthouse.smtp.IncomingPolicy;
 import org.posthouse.smtp.IncomingService;
-import org.posthouse.smtp.Place;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.smtp.RecipientPlace;
 
 /// The directory, by way of any node that answers. A node answers in the negative only when it is sure (after a
 /// linearizable read), so the first answer of any is final; one that cannot say is passed over for the next.
@@ -67,8 +67,8 @@ final class Locator implements AddressBook {
     }
 
     @Override
-    public Place locate(String address) throws IOException {
-        return Place.of(locate(address, limits.patience()));
+    public RecipientPlace locate(String address) throws IOException {
+        return RecipientPlace.of(locate(address, limits.patience()));
     }
 
     @Override

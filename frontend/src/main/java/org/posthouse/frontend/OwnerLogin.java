@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.Optional;
 import org.posthouse.cluster.Route;
 import org.posthouse.directory.DirectoryClient;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.session.Login;
 import org.posthouse.session.OwnerWait;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionService;
 import org.posthouse.smtp.HandOver;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.ScramSalt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,8 +11,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.posthouse.cluster.Route;
+import org.posthouse.link.Link;
 import org.posthouse.session.Owners;
-import org.posthouse.wire.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -15,18 +15,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.posthouse.cluster.Route;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.RemoteException;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
 import org.posthouse.session.Owners;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
 import org.posthouse.wire.DeflateDuplex;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.RemoteException;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,7 +107,7 @@ final class SessionRelay {
     // Of the thread that reads the owner.
     private SessionToken token;
     private String ticket;
-    private volatile Unit longLine; // under way, or null; begun while `telling` is held
+    private volatile SessionUpdate longLine; // under way, or null; begun while `telling` is held
     private Link link; // to the owner
     private long settled; // when the owner had the session
     private long sent; // bytes of it
@@ -276,12 +276,12 @@ final class SessionRelay {
                 if (piece.length == 0) {
                     break;
                 }
-                Said.write(out, Said.Kind.BYTES, piece, 0, piece.length);
+                ClientInput.write(out, ClientInput.Kind.BYTES, piece, 0, piece.length);
                 passedOn += piece.length;
             }
             if (owner == to && clientEnded && !endSaid) {
                 endSaid = true;
-                Said.write(out, Said.Kind.END, NOTHING, 0, 0);
+                ClientInput.write(out, ClientInput.Kind.END, NOTHING, 0, 0);
             }
         } catch (IOException e) {
             log.debug("Passing on to {} ended: {}", route.node(), e.getMessage());
@@ -294,7 +294,7 @@ final class SessionRelay {
         long now = answered;
         if (now - acknowledged >= ANSWERS_EACH) {
             acknowledged = now;
-            Said.answered(out, now);
+            ClientInput.answered(out, now);
         }
     }
 
@@ -303,7 +303,7 @@ final class SessionRelay {
     private void toClient() throws IOException {
         while (true) {
             try {
-                if (unit()) {
+                if (update()) {
                     return;
                 }
             } catch (LostException e) {
@@ -314,48 +314,48 @@ final class SessionRelay {
         }
     }
 
-    /// Passes on one unit.
+    /// Passes on one update.
     ///
     /// @return whether it was the last
-    private boolean unit() throws IOException {
-        Unit unit = nextUnit();
-        if (longLine != null && unit.kind() == Unit.Kind.LINES) { // it cannot be completed: the body is gone
-            bye(false, text(unit));
+    private boolean update() throws IOException {
+        SessionUpdate update = nextUpdate();
+        if (longLine != null && update.kind() == SessionUpdate.Kind.LINES) { // it cannot be completed: the body is gone
+            bye(false, text(update));
             return true;
         }
-        switch (unit.kind()) {
+        switch (update.kind()) {
             case LINES -> {
-                write(unit.bytes());
-                told(unit);
+                write(update.bytes());
+                told(update);
             }
             case COMPRESS -> {
                 DeflateDuplex deflated = new DeflateDuplex(client, NOTHING);
                 compressed = deflated; // first: the client answers at once
-                write(unit.bytes());
+                write(update.bytes());
                 client = deflated;
-                told(unit);
+                told(update);
             }
             case PLAN -> {
                 telling.lock();
                 try {
-                    longLine = unit;
+                    longLine = update;
                     sent = 0;
                 } finally {
                     telling.unlock();
                 }
             }
             case PIECE, LAST_PIECE -> {
-                write(unit.bytes());
-                sent += unit.bytes().length;
-                if (unit.kind() == Unit.Kind.LAST_PIECE) {
+                write(update.bytes());
+                sent += update.bytes().length;
+                if (update.kind() == SessionUpdate.Kind.LAST_PIECE) {
                     told(longLine);
                     longLine = null;
                 }
             }
-            case TICKET -> settle(unit);
-            case NOT_NOW -> throw new LostException(text(unit), true);
+            case TICKET -> settle(update);
+            case NOT_NOW -> throw new LostException(text(update), true);
             case NEVER -> {
-                bye(false, text(unit));
+                bye(false, text(update));
                 return true;
             }
             case END -> {
@@ -365,13 +365,13 @@ final class SessionRelay {
         return false;
     }
 
-    private Unit nextUnit() throws LostException {
+    private SessionUpdate nextUpdate() throws LostException {
         try {
-            Unit unit = Unit.read(owner.input());
-            if (unit == null) {
+            SessionUpdate update = SessionUpdate.read(owner.input());
+            if (update == null) {
                 throw new LostException("its stream ended", false);
             }
-            return unit;
+            return update;
         } catch (LostException e) {
             throw e;
         } catch (IOException e) {
@@ -379,12 +379,12 @@ final class SessionRelay {
         }
     }
 
-    private static String text(Unit unit) {
-        return new String(unit.bytes(), StandardCharsets.UTF_8);
+    private static String text(SessionUpdate update) {
+        return new String(update.bytes(), StandardCharsets.UTF_8);
     }
 
-    private void told(Unit unit) throws IOException {
-        token = token.after(unit);
+    private void told(SessionUpdate update) throws IOException {
+        token = token.after(update);
         answered = token.answered();
         retained.drop(token.consumed());
         if (answered - toldOf >= ANSWERS_EACH) {
@@ -396,8 +396,8 @@ final class SessionRelay {
     }
 
     /// The new owner has taken the session over.
-    private void settle(Unit unit) throws IOException {
-        ticket = text(unit);
+    private void settle(SessionUpdate update) throws IOException {
+        ticket = text(update);
         if (lost) {
             log.info(
                     "The session of {} goes on at {} after {} ms.",
@@ -480,7 +480,7 @@ final class SessionRelay {
 
     /// Where another owner goes on.
     private SessionToken place() {
-        Unit line = longLine;
+        SessionUpdate line = longLine;
         return line == null ? token : token.after(line).inside(line.bytes(), sent);
     }
 
@@ -539,7 +539,7 @@ final class SessionRelay {
                     protocol, virtualServer, client.remote(), client.secure(), ticket, suspicion.deadly(encoded)));
             sending.lock();
             try {
-                Said.write(stream.output(), Said.Kind.RESUME, encoded, 0, encoded.length);
+                ClientInput.write(stream.output(), ClientInput.Kind.RESUME, encoded, 0, encoded.length);
                 stream.readTimeout(TICKET_WITHIN);
                 passedOn = from.consumed();
                 acknowledged = from.answered();

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 
 /// Whether owners are lost because of what a client has said. The next one is given it again, since most are lost for
 /// other reasons; but one that kills its owner would go round all nodes. So it is judged by what is known here:

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 
 /// With what a JMAP request says whose it is. Front end and owner read them by the same rule.
 public sealed interface WebCredentials {

@@ -15,20 +15,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.posthouse.directory.ScramCredential;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 import org.posthouse.testkit.FreePorts;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServer;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerIdentity;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
 
 /// What a front end sees of a node: routes, a directory, and owners of mailboxes that understand a few commands.
 final class FakeNode implements AutoCloseable {
@@ -176,15 +176,17 @@ final class FakeNode implements AutoCloseable {
             }
             case NOT_HERE -> {
                 if (goesOn) {
-                    FakeSession.write(stream, Unit.Kind.NOT_NOW, "not served here");
+                    FakeSession.write(stream, SessionUpdate.Kind.NOT_NOW, "not served here");
                 } else {
                     FakeSession.write(
-                            stream, Unit.Kind.LINES, opening.field("tag") + " NO [UNAVAILABLE] not served\r\n");
+                            stream,
+                            SessionUpdate.Kind.LINES,
+                            opening.field("tag") + " NO [UNAVAILABLE] not served\r\n");
                 }
                 return;
             }
             case NEVER -> {
-                FakeSession.write(stream, Unit.Kind.NEVER, "The selected mailbox was deleted");
+                FakeSession.write(stream, SessionUpdate.Kind.NEVER, "The selected mailbox was deleted");
                 return;
             }
             case SERVING -> passwordChecked.join();
@@ -193,8 +195,9 @@ final class FakeNode implements AutoCloseable {
             new FakeSession(
                             name,
                             stream,
-                            SessionToken.decode(
-                                    new Said.Reader(stream.input()).next().bytes()))
+                            SessionToken.decode(new ClientInput.Reader(stream.input())
+                                    .next()
+                                    .bytes()))
                     .goOn();
             return;
         }
@@ -204,12 +207,12 @@ final class FakeNode implements AutoCloseable {
                 ? SCRAM.verify(proof)
                 : Optional.of("").filter(_ -> secret.text().equals("secret"));
         if (signature.isEmpty()) {
-            FakeSession.write(stream, Unit.Kind.LINES, tag + " NO [AUTHENTICATIONFAILED] wrong\r\n");
+            FakeSession.write(stream, SessionUpdate.Kind.LINES, tag + " NO [AUTHENTICATIONFAILED] wrong\r\n");
             return;
         }
         String proof = signature.get().isEmpty() ? "" : "+ " + signature.get() + "\r\n";
-        FakeSession.write(stream, Unit.Kind.LINES, proof + tag + " OK [CAPABILITY IMAP4rev1] logged in\r\n");
-        FakeSession.write(stream, Unit.Kind.TICKET, "ticket of " + name);
+        FakeSession.write(stream, SessionUpdate.Kind.LINES, proof + tag + " OK [CAPABILITY IMAP4rev1] logged in\r\n");
+        FakeSession.write(stream, SessionUpdate.Kind.TICKET, "ticket of " + name);
         new FakeSession(name, stream, SessionToken.NEW).run();
     }
 

@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.TreeMap;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
 import org.posthouse.wire.WireReader;
 
 /// A session at a [FakeNode]: `NOOP`, `UPLOAD n` (then n bytes), `FETCH n` (a literal of so many bytes), `HALF` (a
@@ -35,14 +35,14 @@ final class FakeSession {
         this.in = new WireReader(input);
     }
 
-    static void write(LinkStream stream, Unit.Kind kind, String text) throws IOException {
+    static void write(LinkStream stream, SessionUpdate.Kind kind, String text) throws IOException {
         byte[] bytes = text.getBytes(ISO_8859_1);
-        Unit.write(stream.output(), kind, 0, 0, new TreeMap<>(), bytes, 0, bytes.length);
+        SessionUpdate.write(stream.output(), kind, 0, 0, new TreeMap<>(), bytes, 0, bytes.length);
     }
 
     /// Goes on with a session that another node had.
     void goOn() throws IOException {
-        write(stream, Unit.Kind.TICKET, "ticket of " + node);
+        write(stream, SessionUpdate.Kind.TICKET, "ticket of " + node);
         if (from.plan().length > 0) {
             pieces(from.plan(), (int) from.sent());
         }
@@ -53,46 +53,53 @@ final class FakeSession {
         while (in.peek() >= 0 && command()) {
             // On to the next.
         }
-        write(stream, Unit.Kind.END, "");
+        write(stream, SessionUpdate.Kind.END, "");
     }
 
     private boolean command() throws IOException {
         long before = consumed();
         String[] words = new String(in.readLine(1_000), UTF_8).split(" ");
         switch (words[1]) {
-            case "NOOP" -> say(Unit.Kind.LINES, words[0] + " OK from " + node);
+            case "NOOP" -> say(SessionUpdate.Kind.LINES, words[0] + " OK from " + node);
             case "UPLOAD" -> {
                 byte[] bytes = in.readFully(Integer.parseInt(words[2]));
-                say(Unit.Kind.LINES, words[0] + " OK sum " + Arrays.hashCode(bytes));
+                say(SessionUpdate.Kind.LINES, words[0] + " OK sum " + Arrays.hashCode(bytes));
             }
             case "FETCH" -> {
                 byte[] line = line(Integer.parseInt(words[2]));
                 plan(line);
                 pieces(line, 0);
-                say(Unit.Kind.LINES, words[0] + " OK fetched");
+                say(SessionUpdate.Kind.LINES, words[0] + " OK fetched");
             }
             case "HALF" -> {
                 byte[] line = line(100);
                 answered++;
                 plan(line);
-                Unit.write(stream.output(), Unit.Kind.PIECE, 0, 0, null, line, 0, line.length / 2);
+                SessionUpdate.write(stream.output(), SessionUpdate.Kind.PIECE, 0, 0, null, line, 0, line.length / 2);
             }
             case "HANG" -> {
                 if (words.length > 2) { // says that it has begun, which changes no token
                     byte[] line = ("* OK " + words[2] + "\r\n").getBytes(ISO_8859_1);
-                    Unit.write(
-                            stream.output(), Unit.Kind.LINES, before, answered, new TreeMap<>(), line, 0, line.length);
+                    SessionUpdate.write(
+                            stream.output(),
+                            SessionUpdate.Kind.LINES,
+                            before,
+                            answered,
+                            new TreeMap<>(),
+                            line,
+                            0,
+                            line.length);
                 }
                 while (stream.input().read() >= 0) {
                     // Whatever the client says meanwhile.
                 }
             }
-            case "COMPRESS" -> say(Unit.Kind.COMPRESS, words[0] + " OK DEFLATE active");
+            case "COMPRESS" -> say(SessionUpdate.Kind.COMPRESS, words[0] + " OK DEFLATE active");
             case "LOGOUT" -> {
-                say(Unit.Kind.LINES, "* BYE\r\n" + words[0] + " OK done");
+                say(SessionUpdate.Kind.LINES, "* BYE\r\n" + words[0] + " OK done");
                 return false;
             }
-            default -> say(Unit.Kind.LINES, words[0] + " BAD");
+            default -> say(SessionUpdate.Kind.LINES, words[0] + " BAD");
         }
         return true;
     }
@@ -106,21 +113,23 @@ final class FakeSession {
     }
 
     private void plan(byte[] line) throws IOException {
-        Unit.write(stream.output(), Unit.Kind.PLAN, consumed(), answered, new TreeMap<>(), line, 0, line.length);
+        SessionUpdate.write(
+                stream.output(), SessionUpdate.Kind.PLAN, consumed(), answered, new TreeMap<>(), line, 0, line.length);
     }
 
     private void pieces(byte[] line, int skip) throws IOException {
         for (int at = skip; at < line.length; at += PIECE_BYTES) {
             int count = Math.min(PIECE_BYTES, line.length - at);
-            Unit.Kind kind = at + count == line.length ? Unit.Kind.LAST_PIECE : Unit.Kind.PIECE;
-            Unit.write(stream.output(), kind, 0, 0, null, line, at, count);
+            SessionUpdate.Kind kind =
+                    at + count == line.length ? SessionUpdate.Kind.LAST_PIECE : SessionUpdate.Kind.PIECE;
+            SessionUpdate.write(stream.output(), kind, 0, 0, null, line, at, count);
         }
     }
 
-    private void say(Unit.Kind kind, String line) throws IOException {
+    private void say(SessionUpdate.Kind kind, String line) throws IOException {
         answered++;
         byte[] bytes = (line + "\r\n").getBytes(ISO_8859_1);
-        Unit.write(stream.output(), kind, consumed(), answered, new TreeMap<>(), bytes, 0, bytes.length);
+        SessionUpdate.write(stream.output(), kind, consumed(), answered, new TreeMap<>(), bytes, 0, bytes.length);
     }
 
     private long consumed() {
@@ -128,7 +137,7 @@ final class FakeSession {
     }
 
     private final class Input extends InputStream {
-        private final Said.Reader said = new Said.Reader(stream.input());
+        private final ClientInput.Reader said = new ClientInput.Reader(stream.input());
         private byte[] piece = new byte[0];
         private int next;
         private long taken;
@@ -142,11 +151,11 @@ final class FakeSession {
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
             while (next == piece.length) {
-                Said now = said.next();
-                if (now == null || now.kind() == Said.Kind.END) {
+                ClientInput now = said.next();
+                if (now == null || now.kind() == ClientInput.Kind.END) {
                     return -1;
                 }
-                piece = now.kind() == Said.Kind.BYTES ? now.bytes() : new byte[0];
+                piece = now.kind() == ClientInput.Kind.BYTES ? now.bytes() : new byte[0];
                 next = 0;
             }
             int count = Math.min(length, piece.length - next);

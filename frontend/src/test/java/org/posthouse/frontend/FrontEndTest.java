@@ -25,17 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.imap.ImapSettings;
+import org.posthouse.link.Authority;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerIdentity;
 import org.posthouse.smtp.RemoteReception;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.testkit.ScramClient;
 import org.posthouse.testkit.TlsClient;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
 import org.posthouse.wire.Balancers;
-import org.posthouse.wire.LinkSettings;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerIdentity;
 import org.posthouse.wire.TlsIdentity;
 
 /// A real front end between clients and nodes that are fakes.

@@ -23,17 +23,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServer;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Links;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.PeerIdentity;
 import org.posthouse.wire.ServiceGate;
 
 /// The relay between a socket and two scripted nodes. `|` stands for CR LF.

@@ -18,16 +18,16 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.posthouse.directory.DirectoryClient.Kind;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
+import org.posthouse.link.RemoteException;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 import org.posthouse.smtp.AddressBook;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
-import org.posthouse.wire.RemoteException;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
 
 @Timeout(30)
 class LocatorTest {

@@ -25,15 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSettings;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerIdentity;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionService;
 import org.posthouse.session.Upstream;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerIdentity;
 import org.posthouse.wire.TlsIdentity;
 
 /// A front end as one of several: drained and resumed, and counting with the others.

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.link.Authority;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.Tunnel;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.LinkServer;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.PeerIdentity;
-import org.posthouse.wire.Tunnel;
 
 /// A node's connections through a front end, over a real link, to a server of the test.
 @Timeout(120)

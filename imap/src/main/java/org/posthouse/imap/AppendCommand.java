@@ -7,7 +7,7 @@ import org.posthouse.mailstore.StoreException;
 
 /// APPEND (RFC 3501 section 6.3.11) with APPENDUID (RFC 4315), of one message or several (MULTIAPPEND, RFC 3502): all
 /// of them or none.
-final class AppendCommand implements Command {
+final class AppendCommand implements ImapCommand {
     private static final String WAITING = "A moderator has to approve it before it shows in the folder";
 
     /// For messages that a public folder holds, whose author would else think that they were lost.

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /// AUTHENTICATE (RFC 3501 section 6.2.2, RFC 9051 section 6.2.2), the first response with the command (SASL-IR, RFC
 /// 4959) or after a `+`.
-final class AuthenticateCommand implements Command {
+final class AuthenticateCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -1,10 +1,10 @@
 package org.posthouse.imap;
 
 import java.io.IOException;
-import org.posthouse.wire.SaslExchange;
+import org.posthouse.login.SaslExchange;
 
 /// CAPABILITY (RFC 3501 section 6.1.1): nothing is listed that does not work, or that [Capabilities] withdraws.
-final class CapabilityCommand implements Command {
+final class CapabilityCommand implements ImapCommand {
     /// ENABLE and IDLE count after login only; but clients that do not ask again (imaplib, fetchmail) look here.
     private static final String ALWAYS = "IMAP4rev1 IMAP4rev2 LITERAL+ SASL-IR ID ENABLE IDLE LANGUAGE";
     private static final String AFTER_LOGIN =

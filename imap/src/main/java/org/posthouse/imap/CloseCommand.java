@@ -6,7 +6,7 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 
 /// CLOSE (RFC 3501 section 6.4.2): expunges silently, unless the mailbox was EXAMINEd.
-final class CloseCommand implements Command {
+final class CloseCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectEnd();

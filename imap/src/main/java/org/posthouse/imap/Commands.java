@@ -39,7 +39,7 @@ final class Commands {
     }
 
     /// @param name in upper case; two words for the UID forms
-    record Entry(String name, When when, Tells tells, Reads reads, Command command) {}
+    record Entry(String name, When when, Tells tells, Reads reads, ImapCommand command) {}
 
     static final List<Entry> ALL_COMMANDS = List.of(
             new Entry("CAPABILITY", ANY_TIME, NONE, NOTHING, new CapabilityCommand()),

@@ -6,7 +6,7 @@ import org.posthouse.imap.ImapException.No;
 
 /// COMPRESS DEFLATE (RFC 4978). Like STARTTLS it answers by itself: its OK is the last thing that is not compressed.
 /// Of a client that a front end keeps the front end compresses: that is no part of what another owner goes on with.
-final class CompressCommand implements Command {
+final class CompressCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -11,7 +11,7 @@ import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.StoreException;
 
 /// COPY and UID COPY (RFC 3501 section 6.4.7) with COPYUID (RFC 4315 section 3): all or nothing.
-final class CopyCommand implements Command {
+final class CopyCommand implements ImapCommand {
     private final boolean byUid;
 
     CopyCommand(boolean byUid) {

@@ -8,7 +8,7 @@ import org.posthouse.imap.ImapException.No;
 import org.posthouse.mailstore.Action;
 
 /// CREATE (RFC 3501 section 6.3.3), also `(USE (\Sent))` (RFC 6154 section 3).
-final class CreateCommand implements Command {
+final class CreateCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -7,7 +7,7 @@ import org.posthouse.mailstore.Action.Change;
 import org.posthouse.mailstore.Mailbox;
 
 /// DELETEACL (RFC 4314 section 3.2). An owner who is named no more has every right again.
-final class DeleteAclCommand implements Command {
+final class DeleteAclCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

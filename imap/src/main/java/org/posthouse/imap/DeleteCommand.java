@@ -6,7 +6,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Mailbox;
 
 /// DELETE (RFC 3501 section 6.3.4). A client that deletes the mailbox it has selected has none selected then.
-final class DeleteCommand implements Command {
+final class DeleteCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -8,7 +8,7 @@ import org.posthouse.imap.ImapException.Bad;
 
 /// ENABLE (RFC 5161 section 3.1). What this server does not know or offer, or what needs no enabling, is passed over. A
 /// mailbox may be selected already, which clients should avoid.
-final class EnableCommand implements Command {
+final class EnableCommand implements ImapCommand {
     private static final int NAMES_MAX = 100;
 
     @Override

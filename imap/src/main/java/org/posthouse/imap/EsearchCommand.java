@@ -17,7 +17,7 @@ import org.posthouse.mailstore.StoreException;
 
 /// ESEARCH (MULTISEARCH, RFC 7377): a search of several mailboxes, without selecting them. One line for each in which
 /// something was found; of those that the user may not read nothing is told.
-final class EsearchCommand implements Command {
+final class EsearchCommand implements ImapCommand {
     private static final int FILTERS_MAX = 100;
 
     /// Where to look.

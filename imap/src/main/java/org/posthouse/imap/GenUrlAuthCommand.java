@@ -13,7 +13,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.session.AccessKeys;
 
 /// GENURLAUTH (RFC 4467 section 7): signs URLs of messages in the user's own mailboxes.
-final class GenUrlAuthCommand implements Command {
+final class GenUrlAuthCommand implements ImapCommand {
     private static final int URLS_MAX = 100;
 
     private record Wanted(String text, ImapUrl url) {}

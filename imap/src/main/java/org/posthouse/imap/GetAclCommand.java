@@ -7,7 +7,7 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Mailbox;
 
 /// GETACL (RFC 4314 section 3.3). An owner who is not named is shown with every right, as is true.
-final class GetAclCommand implements Command {
+final class GetAclCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

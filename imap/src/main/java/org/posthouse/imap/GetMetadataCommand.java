@@ -10,7 +10,7 @@ import org.posthouse.mailstore.Annotation;
 
 /// GETMETADATA (RFC 5464 section 4.2). The options stand before the mailbox in the RFC's grammar and behind it in its
 /// examples: both are taken.
-final class GetMetadataCommand implements Command {
+final class GetMetadataCommand implements ImapCommand {
     /// @param maxSize of a value to be shown
     /// @param depth levels below an entry
     private record Options(long maxSize, int depth) {

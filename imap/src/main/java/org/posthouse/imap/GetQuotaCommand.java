@@ -7,7 +7,7 @@ import org.posthouse.mailstore.Mailbox;
 
 /// GETQUOTA (RFC 9208 section 4.1.2): one's own root, that of the shared mailboxes for those who administer them, and
 /// those of public folders for their readers.
-final class GetQuotaCommand implements Command {
+final class GetQuotaCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -5,7 +5,7 @@ import java.util.List;
 import org.posthouse.mail.MailboxNames;
 
 /// GETQUOTAROOT (RFC 9208 section 4.1.3): needs the right to read.
-final class GetQuotaRootCommand implements Command {
+final class GetQuotaRootCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

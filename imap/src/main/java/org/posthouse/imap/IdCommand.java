@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.posthouse.imap.ImapException.Bad;
 
 /// ID (RFC 2971): says who this is, without a version that would tell an attacker what to try.
-final class IdCommand implements Command {
+final class IdCommand implements ImapCommand {
     private static final int FIELDS_MAX = 30; // these three: RFC 2971 section 3.3
     private static final int FIELD_BYTES_MAX = 30;
     private static final int VALUE_BYTES_MAX = 1_024;

@@ -9,7 +9,7 @@ import org.posthouse.mailstore.MailStore;
 
 /// IDLE (RFC 2177). This thread waits for `DONE`; when something happens in the mailbox a [Teller] tells it. So an
 /// idle session costs one waiting virtual thread.
-final class IdleCommand implements Command {
+final class IdleCommand implements ImapCommand {
     /// Thunderbird hears nothing any more, until it does something else, if it is told of something in the moment after
     /// it was asked to go on: it looks out for news before it knows that it idles.
     private static final Duration QUIET = Duration.ofMillis(100);

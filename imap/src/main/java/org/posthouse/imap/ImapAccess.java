@@ -1,7 +1,7 @@
 package org.posthouse.imap;
 
 import java.time.Duration;
-import org.posthouse.wire.SaslExchange.Mechanisms;
+import org.posthouse.login.SaslExchange.Mechanisms;
 
 /// Who may connect how often, and how long a client may take.
 ///

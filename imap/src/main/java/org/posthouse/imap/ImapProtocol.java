@@ -1,9 +1,9 @@
 package org.posthouse.imap;
 
 import java.util.Optional;
+import org.posthouse.link.SessionToken;
 import org.posthouse.session.Login;
 import org.posthouse.session.Protocol;
-import org.posthouse.wire.SessionToken;
 
 /// IMAP as a front end speaks it while it keeps a session.
 final class ImapProtocol implements Protocol {

@@ -29,7 +29,7 @@ public final class ImapServer extends SessionServer {
 
     @Override
     protected Conversation conversation(ClientSession.Origin origin) {
-        return new Connection(new Session(origin, settings, compressed));
+        return new ImapConnection(new Session(origin, settings, compressed));
     }
 
     /// The line with which a listener sends clients away.

@@ -2,9 +2,9 @@ package org.posthouse.imap;
 
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.session.ClientRules;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.SaslExchange.Mechanisms;
 
 /// How a server presents itself and what it allows.
 ///

@@ -5,7 +5,7 @@ import org.posthouse.imap.ImapException.Bad;
 import org.posthouse.imap.ImapException.No;
 
 /// LANGUAGE (RFC 5255 section 3): texts are in English, which is `i-default` too.
-final class LanguageCommand implements Command {
+final class LanguageCommand implements ImapCommand {
     private static final int RANGES_MAX = 50;
 
     @Override

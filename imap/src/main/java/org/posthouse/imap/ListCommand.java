@@ -17,7 +17,7 @@ import org.posthouse.mailstore.Annotation;
 
 /// LIST (RFC 3501 section 6.3.8, RFC 5258): with CHILDREN (RFC 3348), SPECIAL-USE (RFC 6154), and in one answer STATUS
 /// (RFC 5819), MYRIGHTS (RFC 8440) and METADATA (RFC 9590) of each mailbox.
-final class ListCommand implements Command {
+final class ListCommand implements ImapCommand {
     private static final Comparator<String> INBOX_FIRST = Comparator.comparing(
                     (String name) -> !name.equals(MailboxNames.INBOX))
             .thenComparing(name -> name);

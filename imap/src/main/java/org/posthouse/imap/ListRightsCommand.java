@@ -6,7 +6,7 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Mailbox;
 
 /// LISTRIGHTS (RFC 4314 section 3.4): every right can be granted by itself; an owner has two that cannot be taken.
-final class ListRightsCommand implements Command {
+final class ListRightsCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

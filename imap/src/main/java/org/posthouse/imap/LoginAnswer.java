@@ -2,7 +2,7 @@ package org.posthouse.imap;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.posthouse.imap.Command.Completed;
+import org.posthouse.imap.ImapCommand.Completed;
 import org.posthouse.imap.ImapException.Bad;
 import org.posthouse.imap.ImapException.Bye;
 import org.posthouse.imap.ImapException.No;

@@ -3,7 +3,7 @@ package org.posthouse.imap;
 import java.io.IOException;
 
 /// LOGIN (RFC 3501 section 6.2.3).
-final class LoginCommand implements Command {
+final class LoginCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -3,7 +3,7 @@ package org.posthouse.imap;
 import java.io.IOException;
 
 /// LOGOUT (RFC 3501 section 6.1.3).
-final class LogoutCommand implements Command {
+final class LogoutCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectEnd();

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.posthouse.mail.MailboxNames;
 
 /// LSUB (RFC 3501 section 6.3.9). Where `%` hides a name below, its parent is shown as `\Noselect`.
-final class LsubCommand implements Command {
+final class LsubCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

@@ -5,7 +5,7 @@ import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.Rights;
 
 /// MYRIGHTS (RFC 4314 section 3.5): for whoever has one of the rights that section 4 asks for.
-final class MyRightsCommand implements Command {
+final class MyRightsCommand implements ImapCommand {
     static final int ASKING =
             Rights.LOOKUP | Rights.READ | Rights.INSERT | Rights.CREATE | Rights.DELETE | Rights.ADMINISTER;
 

@@ -3,7 +3,7 @@ package org.posthouse.imap;
 import java.io.IOException;
 
 /// NAMESPACE (RFC 2342): one's own mailboxes, other users', and the shared and public ones of the virtual server.
-final class NamespaceCommand implements Command {
+final class NamespaceCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectEnd();

@@ -2,7 +2,7 @@ package org.posthouse.imap;
 
 /// NOOP and CHECK (RFC 3501 sections 6.1.2 and 6.4.1): what has happened is told behind them. Everything is
 /// committed before it is answered, so there is nothing to check.
-final class NoopCommand implements Command {
+final class NoopCommand implements ImapCommand {
     private final String name;
 
     NoopCommand(String name) {

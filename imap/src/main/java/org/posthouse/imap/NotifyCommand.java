@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.posthouse.imap.ImapException.Bad;
 
 /// NOTIFY (RFC 5465 section 3.1).
-final class NotifyCommand implements Command {
+final class NotifyCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

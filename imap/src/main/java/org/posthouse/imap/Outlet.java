@@ -3,7 +3,7 @@ package org.posthouse.imap;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// Where responses go: to the client itself, or by way of a front end ([RelayedOutlet]).
+/// Where responses go: to the client itself, or by way of a front end ([ResumableOutlet]).
 interface Outlet {
     /// Whole lines.
     void lines(byte[] bytes, int from, int count) throws IOException;

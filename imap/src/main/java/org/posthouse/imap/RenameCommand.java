@@ -10,7 +10,7 @@ import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Mailbox;
 
 /// RENAME (RFC 3501 section 6.3.5), children included. A session that has it selected goes on with it.
-final class RenameCommand implements Command {
+final class RenameCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

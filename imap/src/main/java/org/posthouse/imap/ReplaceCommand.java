@@ -10,7 +10,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MessageRow;
 
 /// REPLACE and UID REPLACE (RFC 8508): a new message comes and an old one goes, in one change.
-final class ReplaceCommand implements Command {
+final class ReplaceCommand implements ImapCommand {
     private final boolean byUid;
 
     ReplaceCommand(boolean byUid) {

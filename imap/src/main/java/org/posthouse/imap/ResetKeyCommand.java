@@ -8,7 +8,7 @@ import org.posthouse.mailstore.Mailbox;
 
 /// RESETKEY (RFC 4467 section 7): the user's access key of a mailbox, or of all mailboxes, goes, and with it every URL
 /// signed so far.
-final class ResetKeyCommand implements Command {
+final class ResetKeyCommand implements ImapCommand {
     private static final int MECHANISMS_MAX = 20;
 
     @Override

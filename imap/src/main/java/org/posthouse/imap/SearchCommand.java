@@ -5,7 +5,7 @@ import org.posthouse.imap.SearchReturn.Item;
 import org.posthouse.mail.UidSet;
 
 /// SEARCH and UID SEARCH (RFC 3501 section 6.4.4), with RETURN (RFC 4731), `$` (RFC 5182) and PARTIAL (RFC 9394).
-final class SearchCommand implements Command {
+final class SearchCommand implements ImapCommand {
     private final boolean byUid;
 
     SearchCommand(boolean byUid) {

@@ -15,7 +15,7 @@ import org.posthouse.mailstore.MailboxView;
 
 /// SELECT and EXAMINE (RFC 3501 sections 6.3.1 and 6.3.2), with what a client that was here before has missed
 /// (RFC 7162 section 3.2.5).
-final class SelectCommand implements Command {
+final class SelectCommand implements ImapCommand {
     private static final Flags SYSTEM =
             Flags.of(Flags.SEEN | Flags.ANSWERED | Flags.FLAGGED | Flags.DELETED | Flags.DRAFT);
 

@@ -34,7 +34,7 @@ final class Session extends ClientSession {
     private final Notifications notifications = new Notifications(this);
     private final Progress progress;
     private final Responses out;
-    private final RelayedOutlet outlet; // null if the client is connected here
+    private final ResumableOutlet outlet; // null if the client is connected here
     private Decoder decoder;
     private Mailboxes mailboxes;
     private Selected selected;
@@ -49,7 +49,7 @@ final class Session extends ClientSession {
         this.settings = settings;
         this.compressions = compressions;
         this.progress = new Progress(this);
-        this.outlet = relayed() == null ? null : new RelayedOutlet(this);
+        this.outlet = relayed() == null ? null : new ResumableOutlet(this);
         this.out = new Responses(outlet == null ? Outlet.to(duplex().output()) : outlet, enabled);
         this.decoder = newDecoder();
     }
@@ -161,7 +161,7 @@ final class Session extends ClientSession {
     // ---- kept by a front end ----
 
     /// Null if the client is connected here.
-    RelayedOutlet outlet() {
+    ResumableOutlet outlet() {
         return outlet;
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.posthouse.imap.ImapException.Bye;
+import org.posthouse.link.SessionToken;
 import org.posthouse.mail.Octets;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
@@ -16,9 +17,8 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxView;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.wire.SessionToken;
 
-/// The slots of a session's token but its [Place]: what seldom changes. Written again only when it may have.
+/// The slots of a session's token but its [SessionPosition]: what seldom changes. Written again only when it may have.
 final class SessionState {
     /// The slot that says which mailbox is selected, and is signed.
     static final int SELECTION = 1;
@@ -143,7 +143,8 @@ final class SessionState {
         if (mailbox == null || mailbox.uidValidity() != uidValidity) {
             throw new Bye("", "The selected mailbox was deleted");
         }
-        Selected.Told told = Place.decode(token.slot(Place.SLOT)).told();
+        Selected.Told told =
+                SessionPosition.decode(token.slot(SessionPosition.SLOT)).told();
         MailboxView view = store.view(mailboxId); // before the changes: a message may go in between
         Changes changes;
         try {

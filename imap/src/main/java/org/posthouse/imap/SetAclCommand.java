@@ -7,7 +7,7 @@ import org.posthouse.mailstore.Action.Change;
 import org.posthouse.mailstore.Mailbox;
 
 /// SETACL (RFC 4314 section 3.1). Whom it deprives of the right to read is sent away with the next answer.
-final class SetAclCommand implements Command {
+final class SetAclCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectSp();

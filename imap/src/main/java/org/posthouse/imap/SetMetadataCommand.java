@@ -12,7 +12,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
 
 /// SETMETADATA (RFC 5464 section 4.3): all entries or none.
-final class SetMetadataCommand implements Command {
+final class SetMetadataCommand implements ImapCommand {
     private static final int VALUE_BYTES_MAX = 64 << 10;
 
     @Override

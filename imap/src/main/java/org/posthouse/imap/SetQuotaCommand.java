@@ -6,7 +6,7 @@ import org.posthouse.imap.ImapException.No;
 
 /// SETQUOTA (RFC 9208 section 4.1.1): quotas are the directory's, which no user changes from here; so QUOTASET is not
 /// among the capabilities.
-final class SetQuotaCommand implements Command {
+final class SetQuotaCommand implements ImapCommand {
     private static final int RESOURCES_MAX = 20;
 
     @Override

@@ -5,7 +5,7 @@ import org.posthouse.imap.SearchReturn.Item;
 import org.posthouse.mail.UidSet;
 
 /// SORT and UID SORT (RFC 5256 section 3), with RETURN (ESORT, RFC 5267 section 3).
-final class SortCommand implements Command {
+final class SortCommand implements ImapCommand {
     private final boolean byUid;
 
     SortCommand(boolean byUid) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.posthouse.imap.ImapException.Bad;
 
 /// STARTTLS (RFC 3501 section 6.2.1). The one command that answers by itself: its OK is the last thing in clear.
-final class StartTlsCommand implements Command {
+final class StartTlsCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectEnd();

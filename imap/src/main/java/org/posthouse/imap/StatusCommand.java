@@ -12,7 +12,7 @@ import org.posthouse.mailstore.MailboxStatus;
 
 /// STATUS (RFC 3501 section 6.3.10), with SIZE (RFC 8438), DELETED (RFC 9051 section 6.3.11), HIGHESTMODSEQ (RFC 7162
 /// section 3.1.7), APPENDLIMIT (RFC 7889 section 4) and MAILBOXID (RFC 8474 section 4.3).
-final class StatusCommand implements Command {
+final class StatusCommand implements ImapCommand {
     enum Item {
         MESSAGES,
         RECENT,

@@ -14,7 +14,7 @@ import org.posthouse.mailstore.MailboxView;
 
 /// STORE and UID STORE (RFC 3501 section 6.4.6), also on condition that a message has not changed since (RFC 7162
 /// section 3.1.3).
-final class StoreCommand implements Command {
+final class StoreCommand implements ImapCommand {
     private static final String SILENT = ".SILENT";
 
     private final boolean byUid;

@@ -19,7 +19,7 @@ import org.posthouse.mail.UnicodeCasemap;
 import org.posthouse.mailstore.MessageRow;
 
 /// THREAD and UID THREAD (RFC 5256 section 3), by ORDEREDSUBJECT or REFERENCES.
-final class ThreadCommand implements Command {
+final class ThreadCommand implements ImapCommand {
     private static final int MESSAGES_MAX = 1_000_000;
     private static final String COLUMN = "THREAD";
 

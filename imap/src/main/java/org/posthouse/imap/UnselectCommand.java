@@ -1,7 +1,7 @@
 package org.posthouse.imap;
 
 /// UNSELECT (RFC 3691): CLOSE without expunging.
-final class UnselectCommand implements Command {
+final class UnselectCommand implements ImapCommand {
     @Override
     public Completed run(Session session, Decoder in) {
         in.expectEnd();

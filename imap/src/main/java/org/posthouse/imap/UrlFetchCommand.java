@@ -11,7 +11,7 @@ import org.posthouse.mailstore.StoreException;
 
 /// URLFETCH (RFC 4467 section 7): what signed URLs name, each in a line of its own; NIL where a URL names nothing, is
 /// not signed, not for this user, or not valid any more. Which of these it is, is not told.
-final class UrlFetchCommand implements Command {
+final class UrlFetchCommand implements ImapCommand {
     private static final int URLS_MAX = 100;
 
     @Override

@@ -8,8 +8,8 @@
 /// - One user action is one change of the store; OK comes after a majority has it.
 /// - A client is answered, or sent away with a reason, whatever it sends; no message is held in memory whole.
 ///
-/// Read first: [Commands], the whole command set with the facts about each; [Connection], the loop and the one
+/// Read first: [Commands], the whole command set with the facts about each; [ImapConnection], the loop and the one
 /// place where failures become answers; [FetchCommand] and [StoreCommand] as examples of a command; [Selected].
 /// Outside comes in by [ImapServer]. Log-in, and what makes a session survive its owner, is the module `session`;
-/// IMAP's part of that is [RelayedOutlet].
+/// IMAP's part of that is [ResumableOutlet].
 package org.posthouse.imap;

@@ -8,9 +8,9 @@ import java.security.GeneralSecurityException;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.testkit.ScramClient;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.SaslExchange.Mechanisms;
 
 /// AUTHENTICATE where a client has to compute: SCRAM, and OAUTHBEARER.
 class AuthenticateTest {

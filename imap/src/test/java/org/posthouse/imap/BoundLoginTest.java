@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.link.Authority;
 import org.posthouse.testkit.ScramClient;
 import org.posthouse.testkit.TlsClient;
-import org.posthouse.wire.Authority;
 import org.posthouse.wire.TlsIdentity;
 
 /// AUTHENTICATE SCRAM-SHA-256-PLUS: whole log-ins that are bound to the TLS they come in.

@@ -8,8 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 
 /// A conversation whose client has said everything in advance: a session runs on the calling thread and ends at
 /// the end of the input.

@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.link.SessionToken;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 import org.posthouse.mail.Octets;
 import org.posthouse.session.Login;
 import org.posthouse.session.ScriptedSession;
 import org.posthouse.session.TicketRule;
 import org.posthouse.session.Tickets;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
-import org.posthouse.wire.SessionToken;
 
 /// What an owner believes of a session that a front end presents.
 class PresentedSessionTest {
@@ -34,7 +34,7 @@ class PresentedSessionTest {
     private static final String SHARED = "b SELECT \"Other Users/" + ANN + "/Work\"";
     private static final String FETCH = "c FETCH 1 BODY.PEEK[]";
     private static final int ALL = Integer.MAX_VALUE;
-    private static final int SELECTED = 3; // units: log-in, ticket, SELECT
+    private static final int SELECTED = 3; // updates: log-in, ticket, SELECT
     private static final int PLANNED = 4;
 
     private final TestServer mail = new TestServer();
@@ -72,18 +72,18 @@ class PresentedSessionTest {
         mail.close();
     }
 
-    private ScriptedSession session(String user, int units, String... commands) {
+    private ScriptedSession session(String user, int updates, String... commands) {
         ScriptedSession session = new ScriptedSession(
                 server,
                 login,
                 new Credentials(user, new Secret.Password("")),
                 Stream.of(commands).map(command -> command + "\r\n").toList());
-        session.logIn(units);
+        session.logIn(updates);
         return session;
     }
 
-    private ScriptedSession fetching(String user, int units) {
-        return session(user, units, "b SELECT Work", FETCH);
+    private ScriptedSession fetching(String user, int updates) {
+        return session(user, updates, "b SELECT Work", FETCH);
     }
 
     private static String heard(ScriptedSession session, SessionToken presented) {

@@ -14,9 +14,9 @@ import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.FolderSettings;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.folders.PublicFolders;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 import org.posthouse.session.ScriptedSession;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
 
 /// Public folders as IMAP clients meet them. Ann owns each, and everybody is an author.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -125,7 +125,7 @@ class PublicNamespaceTest {
                         "d LOGOUT\r\n"));
         client.logIn(2);
         for (int owners = 0; !client.over() && owners < 100; owners++) {
-            client.goOn(2); // its ticket, and one unit
+            client.goOn(2); // its ticket, and one update
         }
         assertThat(client.heard()).contains("b OK STORE", "MODSEQ (3)", "* SEARCH 2\r\n", "d OK");
     }

@@ -26,18 +26,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
 
 /// What transcripts cannot show: limits, TLS, loss of ownership, front ends, large messages.
 class ServerTest {
@@ -360,25 +360,25 @@ class ServerTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (String line : lines) {
             byte[] bytes = (line + "\r\n").getBytes(StandardCharsets.US_ASCII);
-            Said.write(out, Said.Kind.BYTES, bytes, 0, bytes.length);
+            ClientInput.write(out, ClientInput.Kind.BYTES, bytes, 0, bytes.length);
         }
-        Said.write(out, Said.Kind.END, new byte[0], 0, 0);
+        ClientInput.write(out, ClientInput.Kind.END, new byte[0], 0, 0);
         return out.toByteArray();
     }
 
     private static byte[] resumed(String... lines) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         byte[] token = SessionToken.NEW.encode();
-        Said.write(out, Said.Kind.RESUME, token, 0, token.length);
+        ClientInput.write(out, ClientInput.Kind.RESUME, token, 0, token.length);
         out.writeBytes(said(lines));
         return out.toByteArray();
     }
 
     private static String ticket(MemoryDuplex stream) throws IOException {
         InputStream in = new ByteArrayInputStream(stream.heard().getBytes(StandardCharsets.ISO_8859_1));
-        for (Unit unit = Unit.read(in); unit != null; unit = Unit.read(in)) {
-            if (unit.kind() == Unit.Kind.TICKET) {
-                return new String(unit.bytes(), StandardCharsets.US_ASCII);
+        for (SessionUpdate update = SessionUpdate.read(in); update != null; update = SessionUpdate.read(in)) {
+            if (update.kind() == SessionUpdate.Kind.TICKET) {
+                return new String(update.bytes(), StandardCharsets.US_ASCII);
             }
         }
         throw new AssertionError("no ticket in " + stream.heard());
@@ -419,13 +419,13 @@ class ServerTest {
     }
 
     private static Login.Outcome answer(String line) throws IOException {
-        ByteArrayOutputStream units = new ByteArrayOutputStream();
+        ByteArrayOutputStream updates = new ByteArrayOutputStream();
         byte[] bytes = (line + "\r\n").getBytes(StandardCharsets.US_ASCII);
         if (!line.isEmpty()) {
-            Unit.write(units, Unit.Kind.LINES, 0, 0, new TreeMap<>(), bytes, 0, bytes.length);
-            Unit.write(units, Unit.Kind.TICKET, 0, 0, null, bytes, 0, 2);
+            SessionUpdate.write(updates, SessionUpdate.Kind.LINES, 0, 0, new TreeMap<>(), bytes, 0, bytes.length);
+            SessionUpdate.write(updates, SessionUpdate.Kind.TICKET, 0, 0, null, bytes, 0, 2);
         }
-        MemoryDuplex owner = MemoryDuplex.saying(units.toByteArray());
+        MemoryDuplex owner = MemoryDuplex.saying(updates.toByteArray());
         var attempt = new Login.Attempt("t1", password("u", "p"), owner.remote(), true);
         return SessionService.answer(ImapServer.PROTOCOL, owner, attempt);
     }

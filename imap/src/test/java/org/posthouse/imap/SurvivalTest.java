@@ -9,9 +9,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 import org.posthouse.session.ScriptedSession;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
 
 /// Sessions whose owner is lost at every point at which that makes a difference: the client must hear what it would
 /// have heard of one that lives (docs/design/sessions.md).
@@ -57,13 +57,13 @@ class SurvivalTest {
         return new ScriptedSession(server.server(), server.login(), credentials, pieces);
     }
 
-    /// Loses the owner after each unit in turn, and in another round every owner after each single unit.
+    /// Loses the owner after each update in turn, and in another round every owner after each single update.
     private void survives(List<String> pieces, Consumer<String> expected) {
         ScriptedSession whole = client(pieces);
         whole.logIn(Integer.MAX_VALUE);
         expected.accept(plain(whole.heard()));
         assertThat(whole.over()).isTrue();
-        for (int lost = 2; lost < whole.units(); lost++) { // the log-in and its ticket come first
+        for (int lost = 2; lost < whole.updates(); lost++) { // the log-in and its ticket come first
             ScriptedSession client = client(pieces);
             client.logIn(lost);
             assertThat(client.over()).isFalse();
@@ -71,16 +71,16 @@ class SurvivalTest {
             assertThat(client.tickets())
                     .as("the front end hears that it was taken over")
                     .isEqualTo(2);
-            assertThat(plain(client.heard())).as("lost after unit %d", lost).isEqualTo(plain(whole.heard()));
+            assertThat(plain(client.heard())).as("lost after update %d", lost).isEqualTo(plain(whole.heard()));
             assertThat(client.over()).isTrue();
         }
         ScriptedSession unlucky = client(pieces);
         unlucky.logIn(2);
-        for (int owners = 0; !unlucky.over() && owners < 10 * whole.units(); owners++) {
-            unlucky.goOn(2); // its ticket, and one unit
+        for (int owners = 0; !unlucky.over() && owners < 10 * whole.updates(); owners++) {
+            unlucky.goOn(2); // its ticket, and one update
         }
         assertThat(plain(unlucky.heard()))
-                .as("each owner is lost after one unit")
+                .as("each owner is lost after one update")
                 .isEqualTo(plain(whole.heard()));
     }
 
@@ -207,7 +207,7 @@ class SurvivalTest {
             assertThat(client.over()).isFalse();
             client.goOn(Integer.MAX_VALUE);
             assertThat(client.heard())
-                    .as("what comes after unit %d is lost", heard)
+                    .as("what comes after update %d is lost", heard)
                     .contains("a1 OK", "a2 OK", "a3 OK", "(MESSAGES 2)", "a5 OK");
         }
     }
@@ -273,7 +273,7 @@ class SurvivalTest {
         ScriptedSession whole = client(said);
         whole.logIn(Integer.MAX_VALUE);
         assertThat(whole.heard()).contains("b3 BAD", "b5 OK", "b7 OK");
-        for (int lost = 2; lost < whole.units(); lost++) {
+        for (int lost = 2; lost < whole.updates(); lost++) {
             ScriptedSession client = client(said);
             client.logIn(lost);
             client.goOn(Integer.MAX_VALUE);

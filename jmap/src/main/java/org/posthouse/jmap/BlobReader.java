@@ -16,7 +16,7 @@ final class BlobReader implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("[UM][0-9a-zA-Z]{1,64}(_\\d{1,5}){0,5}");
 
     private final Uploads uploads;
-    private final Caller caller;
+    private final JmapCaller caller;
     private final MailAccount account;
     /// The messages that the last blob lies in, the outermost first: the next is often another part of them.
     private final List<MimeMessage> around = new ArrayList<>();
@@ -26,7 +26,7 @@ final class BlobReader implements AutoCloseable {
     private MailStore.Body whole; // null unless one is open
 
     /// @param opened is told the size of each message or upload that is opened, and may refuse it
-    BlobReader(Uploads uploads, Caller caller, MailAccount account, LongConsumer opened) {
+    BlobReader(Uploads uploads, JmapCaller caller, MailAccount account, LongConsumer opened) {
         this.opened = opened;
         this.uploads = uploads;
         this.caller = caller;

@@ -53,7 +53,7 @@ public final class Blobs {
     /// Returns once a majority of the replicas has it.
     ///
     /// @throws RequestException beyond [JmapLimits#UPLOAD_BYTES_MAX]
-    public Uploaded upload(Caller caller, InputStream bytes) throws IOException {
+    public Uploaded upload(JmapCaller caller, InputStream bytes) throws IOException {
         try {
             return keep(caller, bytes::transferTo);
         } catch (SetError e) {
@@ -62,7 +62,7 @@ public final class Blobs {
     }
 
     /// @throws SetError `tooLarge`
-    Uploaded keep(Caller caller, NewPart.Content content) throws IOException {
+    Uploaded keep(JmapCaller caller, NewPart.Content content) throws IOException {
         MessageDigest sha256 = digest("SHA-256");
         try (MailStore.Upload upload = Uploads.begin(caller.store())) {
             Measure measure = new Measure(new DigestOutputStream(upload, sha256), JmapLimits.UPLOAD_BYTES_MAX);
@@ -82,7 +82,7 @@ public final class Blobs {
     }
 
     /// Empty if there is none that the user may read. The caller confirms.
-    public Optional<Download> download(Caller caller, MailAccount account, String blobId) throws IOException {
+    public Optional<Download> download(JmapCaller caller, MailAccount account, String blobId) throws IOException {
         BlobReader reader = new BlobReader(uploads, caller, account, _ -> {});
         Optional<Download> found = Optional.empty();
         try {

@@ -21,7 +21,7 @@ public final class Call {
     }
 
     /// Who asks.
-    public Caller caller() {
+    public JmapCaller caller() {
         return request.caller();
     }
 

@@ -53,7 +53,7 @@ final class EmailCopy extends MailMethod {
             Journal.Decision<Plan> decision = () -> {
                 SetAnswer.requireState(arguments.text("ifFromInState"), from.emailState());
                 SetAnswer answer = SetAnswer.creating(to, arguments.text("ifInState"), to.emailState());
-                return new Plan(answer, creations.plan(new Placement(call, to), clock.instant(), answer));
+                return new Plan(answer, creations.plan(new MailboxAssignment(call, to), clock.instant(), answer));
             };
             response = call.journal().once(call, "", Plan.class, decision, (plan, steps) -> {
                 reader.stopCounting();

@@ -58,7 +58,7 @@ final class EmailEdits {
     }
 
     /// Notes refusals in the answer.
-    Plan plan(StandardSet set, Placement placement, Instant now, SetAnswer answer) throws IOException {
+    Plan plan(StandardSet set, MailboxAssignment placement, Instant now, SetAnswer answer) throws IOException {
         List<String> destroyed = new ArrayList<>();
         for (String id : set.destroy().stream().map(call::resolve).distinct().toList()) {
             try {
@@ -92,23 +92,23 @@ final class EmailEdits {
     }
 
     private void destroy(Email email) {
-        email.copies().forEach(copy -> Placement.requireRemoval(copy.mailbox()));
+        email.copies().forEach(copy -> MailboxAssignment.requireRemoval(copy.mailbox()));
         for (Email.Copy copy : email.copies()) {
             add(copy.flags().has(Flags.DRAFT) ? Kind.DESTROY_DRAFT : Kind.DESTROY, email, copy, Flags.NONE);
         }
     }
 
-    private void update(Email email, ObjectNode patch, Placement placement) {
+    private void update(Email email, ObjectNode patch, MailboxAssignment placement) {
         ObjectNode before = EmailJson.metadata(email);
         ObjectNode after = StandardSet.patched(before, spelled(patch));
         StandardSet.requireSame(before, after, List.of("mailboxIds", "keywords"));
         Flags had = Keywords.flags(Keywords.names(email.flags()));
-        Flags flags = after.path("keywords").equals(before.get("keywords")) ? had : Placement.flags(after);
+        Flags flags = after.path("keywords").equals(before.get("keywords")) ? had : MailboxAssignment.flags(after);
         Flags changed = flags.minus(had).plus(had.minus(flags));
         Map<String, JmapMailbox> in = new LinkedHashMap<>();
         for (Email.Copy copy : email.copies()) {
             in.put(copy.mailbox().id(), copy.mailbox());
-            if (!Placement.changeable(changed, copy.mailbox()).equals(changed)) {
+            if (!MailboxAssignment.changeable(changed, copy.mailbox()).equals(changed)) {
                 throw SetError.forbidden(
                         "you may not change these keywords in " + copy.mailbox().name());
             }
@@ -119,12 +119,12 @@ final class EmailEdits {
         List<JmapMailbox> entered = new ArrayList<>(
                 wanted.stream().filter(mailbox -> !in.containsKey(mailbox.id())).toList());
         wanted.forEach(mailbox -> in.remove(mailbox.id()));
-        in.values().forEach(Placement::requireRemoval);
+        in.values().forEach(MailboxAssignment::requireRemoval);
         placement.admit(entered, List.copyOf(in.values()), email.size());
         // Nothing is refused from here on.
         for (Email.Copy copy : email.copies()) {
             // Also what only another copy has, since that one may go.
-            add(Kind.FLAG, email, copy, Placement.changeable(flags.minus(copy.flags()), copy.mailbox()));
+            add(Kind.FLAG, email, copy, MailboxAssignment.changeable(flags.minus(copy.flags()), copy.mailbox()));
             add(Kind.UNFLAG, email, copy, had.minus(flags));
             if (in.containsKey(copy.mailbox().id()) && entered.isEmpty()) {
                 add(Kind.DROP, email, copy, Flags.NONE);
@@ -171,7 +171,7 @@ final class EmailEdits {
     }
 
     /// Once a step of an email is refused, its later ones are left out.
-    void carryOut(Plan plan, Steps steps, SetAnswer answer) throws IOException {
+    void carryOut(Plan plan, NumberedActions steps, SetAnswer answer) throws IOException {
         Map<String, SetError> failed = new HashMap<>();
         for (Batch batch : plan.batches()) {
             Map<Long, String> emails = new HashMap<>(batch.emails());

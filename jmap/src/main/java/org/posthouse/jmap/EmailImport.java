@@ -30,7 +30,7 @@ final class EmailImport extends MailMethod {
             NewEmails creations = new NewEmails(account, emails, new Imported(call, reader));
             Journal.Decision<Plan> decision = () -> {
                 SetAnswer answer = SetAnswer.creating(account, arguments.text("ifInState"), account.emailState());
-                return new Plan(answer, creations.plan(new Placement(call, account), clock.instant(), answer));
+                return new Plan(answer, creations.plan(new MailboxAssignment(call, account), clock.instant(), answer));
             };
             return call.journal().once(call, "", Plan.class, decision, (plan, steps) -> {
                 reader.stopCounting();

@@ -70,7 +70,7 @@ final class EmailSet extends MailMethod {
             Journal.Decision<Plan> decision = () -> {
                 SetAnswer answer =
                         begun.orElseGet(() -> SetAnswer.begin(account, set.ifInState(), account.emailState()));
-                Placement placement = new Placement(call, account);
+                MailboxAssignment placement = new MailboxAssignment(call, account);
                 Instant now = clock.instant();
                 return new Plan(
                         answer, creations.plan(placement, now, answer), edits.plan(set, placement, now, answer));

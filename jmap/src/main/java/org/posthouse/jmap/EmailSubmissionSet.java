@@ -69,7 +69,7 @@ record EmailSubmissionSet(Sending sending, EmailSet emails, InstantSource clock)
         return new Plan(answer, submissions);
     }
 
-    private ObjectNode carryOut(Call call, MailAccount account, StandardSet set, Plan plan, Steps steps)
+    private ObjectNode carryOut(Call call, MailAccount account, StandardSet set, Plan plan, NumberedActions steps)
             throws IOException {
         SetAnswer answer = plan.answer();
         MemoRecords records = Submissions.of(account);

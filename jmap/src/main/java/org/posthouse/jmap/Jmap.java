@@ -38,7 +38,7 @@ public final class Jmap implements AutoCloseable {
 
     private final Extension extension;
     private final EmailIndexes indexes;
-    private final Quotas quotas;
+    private final AccountQuota quotas;
     private final Journal journal = new Journal(InstantSource.system());
     private final Map<String, JmapMethod> methods = new HashMap<>();
     private final ObjectNode capabilities;
@@ -82,7 +82,7 @@ public final class Jmap implements AutoCloseable {
             EmailIndexes indexes) {
         this.extension = extension;
         this.indexes = indexes;
-        this.quotas = new Quotas(quotaBytes);
+        this.quotas = new AccountQuota(quotaBytes);
         this.capabilities = SessionObject.capabilities().setAll(new TreeMap<>(extension.capabilities()));
         methods.put("Core/echo", new CoreEcho());
         methods.put("Mailbox/get", new MailboxGet());
@@ -107,14 +107,14 @@ public final class Jmap implements AutoCloseable {
     /// The session object (RFC 8620 section 2).
     ///
     /// @param baseUrl such as `https://mail.example.org`
-    public ObjectNode session(Caller caller, String baseUrl) {
+    public ObjectNode session(JmapCaller caller, String baseUrl) {
         Epoch epoch = caller.store().enter();
         ObjectNode session = SessionObject.withUrls(session(caller), baseUrl);
         caller.store().confirm(epoch);
         return session;
     }
 
-    private ObjectNode session(Caller caller) {
+    private ObjectNode session(JmapCaller caller) {
         return SessionObject.of(caller.user(), capabilities.deepCopy(), accounts(caller), extension);
     }
 
@@ -122,7 +122,7 @@ public final class Jmap implements AutoCloseable {
     ///
     /// @param requestId the same for each repeat of this request
     /// @throws RequestException if it is none
-    public ObjectNode request(Caller caller, String requestId, byte[] body) {
+    public ObjectNode request(JmapCaller caller, String requestId, byte[] body) {
         Request request = new Request(this, caller, requestId, body);
         Epoch epoch = caller.store().enter();
         ObjectNode response =
@@ -132,7 +132,7 @@ public final class Jmap implements AutoCloseable {
     }
 
     /// For push (RFC 8620 section 7.1): by account and type. Needs no index.
-    public Map<String, Map<String, String>> states(Caller caller) {
+    public Map<String, Map<String, String>> states(JmapCaller caller) {
         Epoch epoch = caller.store().enter();
         Map<String, Map<String, String>> all = new LinkedHashMap<>();
         for (MailAccount account : accounts(caller)) {
@@ -151,7 +151,7 @@ public final class Jmap implements AutoCloseable {
     }
 
     /// Calls back when [#states] may have changed, on the thread that applies the log: it has to return at once.
-    public MailStore.Watch watch(Caller caller, Runnable changed) {
+    public MailStore.Watch watch(JmapCaller caller, Runnable changed) {
         MailStore.Watch own = caller.store().watch(caller.user(), changed);
         try {
             MailStore.Watch folders = caller.store().watch(Mailbox.PUBLIC, changed);
@@ -168,7 +168,7 @@ public final class Jmap implements AutoCloseable {
     }
 
     /// One of a user's accounts. Whoever reads it confirms.
-    public Optional<MailAccount> account(Caller caller, String accountId) {
+    public Optional<MailAccount> account(JmapCaller caller, String accountId) {
         String user = caller.user();
 
         EmailIndexes.Name name = new EmailIndexes.Name(this, user, accountId);
@@ -181,7 +181,7 @@ public final class Jmap implements AutoCloseable {
                 : Optional.empty();
     }
 
-    private List<MailAccount> accounts(Caller caller) {
+    private List<MailAccount> accounts(JmapCaller caller) {
         return Stream.of(Ids.account(caller.user()), Ids.PUBLIC_ACCOUNT)
                 .flatMap(id -> account(caller, id).stream())
                 .toList();
@@ -195,7 +195,7 @@ public final class Jmap implements AutoCloseable {
         return journal;
     }
 
-    Quotas quotas() {
+    AccountQuota quotas() {
         return quotas;
     }
 

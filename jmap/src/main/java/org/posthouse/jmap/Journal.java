@@ -31,7 +31,7 @@ import org.posthouse.mailstore.StoreException.Kind;
 ///
 /// A call first decides on a plan. Before its first step the plan goes into a memo of the user's, and in the end its
 /// answer takes that place. A repeat finds the answer, or goes on with the plan: it must not decide anew, for "the
-/// first hundred in Trash" are others by now. The store's records say which [Steps] were taken.
+/// first hundred in Trash" are others by now. The store's records say which [NumberedActions] were taken.
 ///
 /// A user's calls run one at a time. One object for each virtual server.
 final class Journal {
@@ -53,7 +53,7 @@ final class Journal {
     private final Map<String, Lock> turns = new ConcurrentHashMap<>();
     private final Map<String, List<Runnable>> watchers = new ConcurrentHashMap<>();
     /// The store takes only so many sessions, and keeps each for an hour: those of finished calls are used again.
-    private final Deque<Steps.Lane> idle = new ConcurrentLinkedDeque<>();
+    private final Deque<NumberedActions.Lane> idle = new ConcurrentLinkedDeque<>();
 
     /// Changes nothing, and may refuse the call.
     interface Decision<P> {
@@ -63,7 +63,7 @@ final class Journal {
     /// Takes the same steps in the same order for the same plan, whatever the store has by now.
     interface Work<P> {
         /// @return the answer
-        ObjectNode carryOut(P plan, Steps steps) throws IOException;
+        ObjectNode carryOut(P plan, NumberedActions steps) throws IOException;
     }
 
     /// Of a call that takes no steps.
@@ -74,7 +74,7 @@ final class Journal {
 
     /// @param plan null once there is an answer
     /// @param answer null until then
-    private record Noted(long millis, Steps.Lane lane, Object plan, ObjectNode answer) {}
+    private record Noted(long millis, NumberedActions.Lane lane, Object plan, ObjectNode answer) {}
 
     Journal(InstantSource clock) {
         this.clock = clock;
@@ -145,15 +145,16 @@ final class Journal {
                 throw new MethodException("serverPartialFail", "this call was begun too long ago to be finished");
             }
             begun = true;
-            Steps steps = new Steps(call, noted.lane(), true, () -> {});
+            NumberedActions steps = new NumberedActions(call, noted.lane(), true, () -> {});
             return finish(noted, work.carryOut(JSON.convertValue(noted.plan(), type), steps), steps);
         }
 
         private <P> ObjectNode first(P plan, Work<P> work) throws IOException {
-            Steps.Lane lane = Optional.ofNullable(idle.poll()).orElseGet(() -> new Steps.Lane(UUID.randomUUID(), 0));
+            NumberedActions.Lane lane =
+                    Optional.ofNullable(idle.poll()).orElseGet(() -> new NumberedActions.Lane(UUID.randomUUID(), 0));
             // As it is now: the work may fill in parts of it.
             Noted noted = new Noted(clock.millis(), lane, JSON.valueToTree(plan), null);
-            Steps steps = new Steps(call, lane, false, () -> {
+            NumberedActions steps = new NumberedActions(call, lane, false, () -> {
                 if (!begun) {
                     write(noted, Map.of());
                     begun = true;
@@ -174,7 +175,7 @@ final class Journal {
             }
         }
 
-        private ObjectNode finish(Noted noted, ObjectNode answer, Steps steps) {
+        private ObjectNode finish(Noted noted, ObjectNode answer, NumberedActions steps) {
             try {
                 write(new Noted(noted.millis(), null, null, answer), steps.memos());
             } catch (StoreException e) {
@@ -200,7 +201,8 @@ final class Journal {
             if (!store.enter().equals(epoch)) {
                 throw new StoreException(Kind.NOT_OPEN, "the virtual server had another owner meanwhile");
             }
-            Action.Done _ = store.execute(CommandId.NONE, new Action.Remember(table, changes), Steps.DEADLINE);
+            Action.Done _ =
+                    store.execute(CommandId.NONE, new Action.Remember(table, changes), NumberedActions.DEADLINE);
         }
 
         /// Removes the oldest calls.

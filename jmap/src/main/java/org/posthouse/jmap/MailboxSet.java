@@ -22,7 +22,8 @@ import org.posthouse.mailstore.StoreException;
 
 /// `Mailbox/set` (RFC 8621 section 2.5). Of a public folder, a user sets only `isSubscribed` and `sortOrder`.
 ///
-/// Each creation and each destruction is one of the call's [Steps], and is checked inside that step: a repeat must
+/// Each creation and each destruction is one of the call's [NumberedActions], and is checked inside that step: a repeat
+// must
 /// not refuse what its first attempt has done. An update needs none, since it says how things shall be.
 final class MailboxSet extends MailMethod {
     private static final List<String> SETTABLE = List.of("name", "parentId", "role", "sortOrder", "isSubscribed");
@@ -103,7 +104,8 @@ final class MailboxSet extends MailMethod {
     }
 
     /// @return the properties that the client has not set so
-    private static ObjectNode create(Call call, MailAccount account, ObjectNode given, Steps steps) throws IOException {
+    private static ObjectNode create(Call call, MailAccount account, ObjectNode given, NumberedActions steps)
+            throws IOException {
         Action.Created created = steps.execute(account.store(), () -> {
             requirePersonal(account);
             StandardSet.requireSame(Jmap.object(), given, SETTABLE);
@@ -131,7 +133,7 @@ final class MailboxSet extends MailMethod {
         return json;
     }
 
-    private static void update(Call call, MailAccount account, String id, ObjectNode patch, Steps steps)
+    private static void update(Call call, MailAccount account, String id, ObjectNode patch, NumberedActions steps)
             throws IOException {
         JmapMailbox mailbox = account.mailbox(id).orElseThrow(SetError::notFound);
         ObjectNode before = MailboxGet.json(account, mailbox);
@@ -295,6 +297,6 @@ final class MailboxSet extends MailMethod {
     }
 
     private static void execute(MailAccount account, Action<Action.Done> action) {
-        Action.Done _ = account.store().execute(CommandId.NONE, action, Steps.DEADLINE);
+        Action.Done _ = account.store().execute(CommandId.NONE, action, NumberedActions.DEADLINE);
     }
 }

@@ -66,7 +66,7 @@ final class NewEmails {
     }
 
     /// Notes refusals in the answer.
-    Plan plan(Placement placement, Instant now, SetAnswer answer) throws IOException {
+    Plan plan(MailboxAssignment placement, Instant now, SetAnswer answer) throws IOException {
         Map<List<Target>, List<Planned>> batches = new LinkedHashMap<>();
         Set<String> ids = new HashSet<>();
         WriteBudget budget = new WriteBudget();
@@ -107,10 +107,10 @@ final class NewEmails {
             Instant now,
             Set<String> ids)
             throws IOException {
-        Flags wanted = Placement.flags(metadata.json());
+        Flags wanted = MailboxAssignment.flags(metadata.json());
         Flags flags = wanted;
         for (JmapMailbox mailbox : mailboxes) {
-            flags = Placement.changeable(flags, mailbox);
+            flags = MailboxAssignment.changeable(flags, mailbox);
         }
         Optional<Instant> given = SetError.reading("receivedAt", () -> metadata.date("receivedAt"));
         if (given.filter(date -> !date.toString().matches("\\d{4}-.*")).isPresent()) {
@@ -127,7 +127,7 @@ final class NewEmails {
         }
     }
 
-    void carryOut(Plan plan, Steps steps, SetAnswer answer) throws IOException {
+    void carryOut(Plan plan, NumberedActions steps, SetAnswer answer) throws IOException {
         for (Batch batch : plan.batches()) {
             Action.Appended appended;
             try {
@@ -158,7 +158,7 @@ final class NewEmails {
         }
     }
 
-    private Action.Appended append(Batch batch, Instant now, Steps steps) throws IOException {
+    private Action.Appended append(Batch batch, Instant now, NumberedActions steps) throws IOException {
         MailStore store = account.store();
         try {
             return steps.execute(store, () -> {

@@ -109,7 +109,7 @@ record NewSubmission(
     }
 
     /// The store keeps the body for an hour, also of an email that was destroyed meanwhile.
-    void send(MailAccount account, Sending sending, Steps steps) throws IOException {
+    void send(MailAccount account, Sending sending, NumberedActions steps) throws IOException {
         if (steps.resumed() && sending.submitter().get().isEmpty()) {
             // An heir's SMTP may be opened after its JMAP, and the message may have left.
             throw new StoreException(StoreException.Kind.NOT_OPEN, "SMTP is not open here yet");

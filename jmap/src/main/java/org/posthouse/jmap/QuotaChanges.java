@@ -7,9 +7,9 @@ import java.util.TreeMap;
 
 /// `Quota/changes` (RFC 9425 section 4.3).
 final class QuotaChanges implements JmapMethod {
-    private final Quotas quotas;
+    private final AccountQuota quotas;
 
-    QuotaChanges(Quotas quotas) {
+    QuotaChanges(AccountQuota quotas) {
         this.quotas = quotas;
     }
 
@@ -21,8 +21,8 @@ final class QuotaChanges implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
         MailAccount account = call.account(arguments);
-        Quotas.Quota now = quotas.of(account);
-        Quotas.Quota before = Quotas.Quota.parse(arguments.required("sinceState"));
+        AccountQuota.Quota now = quotas.of(account);
+        AccountQuota.Quota before = AccountQuota.Quota.parse(arguments.required("sinceState"));
         ObjectNode answer = StandardChanges.answer(account, arguments, now.state(), (_, _) -> {
             SortedMap<String, StandardChanges.Kind> changes = new TreeMap<>();
             if (!before.equals(now)) {

@@ -9,9 +9,9 @@ import java.util.Set;
 
 /// `Quota/get` (RFC 9425 section 4.2).
 final class QuotaGet implements JmapMethod {
-    private final Quotas quotas;
+    private final AccountQuota quotas;
 
-    QuotaGet(Quotas quotas) {
+    QuotaGet(AccountQuota quotas) {
         this.quotas = quotas;
     }
 
@@ -36,7 +36,7 @@ final class QuotaGet implements JmapMethod {
                         "warnLimit",
                         "softLimit",
                         "description"));
-        Quotas.Quota quota = quotas.of(account);
+        AccountQuota.Quota quota = quotas.of(account);
         Optional<ObjectNode> json = quota.json(call, account);
         Collection<String> ids = StandardGet.ids(call, arguments, () -> json.isPresent() ? quota.ids() : List.of());
         return StandardGet.answer(

@@ -9,9 +9,9 @@ import org.posthouse.mail.UnicodeCasemap;
 
 /// `Quota/query` (RFC 9425 section 4.4).
 final class QuotaQuery implements JmapMethod {
-    private final Quotas quotas;
+    private final AccountQuota quotas;
 
-    QuotaQuery(Quotas quotas) {
+    QuotaQuery(AccountQuota quotas) {
         this.quotas = quotas;
     }
 
@@ -23,7 +23,7 @@ final class QuotaQuery implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) {
         MailAccount account = call.account(StandardQuery.ofQuery(arguments));
-        Quotas.Quota quota = quotas.of(account);
+        AccountQuota.Quota quota = quotas.of(account);
         List<String> ids = ids(quota.json(call, account), arguments);
         return StandardQuery.answer(call, account, arguments, quota.state(), StandardQuery.Results.of(ids));
     }

@@ -5,9 +5,9 @@ import java.util.List;
 
 /// `Quota/queryChanges` (RFC 9425 section 4.5).
 final class QuotaQueryChanges implements JmapMethod {
-    private final Quotas quotas;
+    private final AccountQuota quotas;
 
-    QuotaQueryChanges(Quotas quotas) {
+    QuotaQueryChanges(AccountQuota quotas) {
         this.quotas = quotas;
     }
 
@@ -19,9 +19,9 @@ final class QuotaQueryChanges implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) {
         MailAccount account = call.account(StandardQuery.ofChanges(arguments));
-        Quotas.Quota quota = quotas.of(account);
+        AccountQuota.Quota quota = quotas.of(account);
         List<String> before =
-                Quotas.Quota.parse(arguments.required("sinceQueryState")).ids();
+                AccountQuota.Quota.parse(arguments.required("sinceQueryState")).ids();
         return StandardQuery.replaced(
                 account, arguments, quota.state(), before, QuotaQuery.ids(quota.json(call, account), arguments));
     }

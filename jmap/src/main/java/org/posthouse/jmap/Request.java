@@ -43,7 +43,7 @@ final class Request {
             .build();
 
     private final Jmap jmap;
-    private final Caller caller;
+    private final JmapCaller caller;
     private final UUID id;
     private final JsonNode json;
     private final Set<String> using = new HashSet<>();
@@ -54,7 +54,7 @@ final class Request {
     private long openedBytes;
 
     /// @throws RequestException if it is none
-    Request(Jmap jmap, Caller caller, String requestId, byte[] body) {
+    Request(Jmap jmap, JmapCaller caller, String requestId, byte[] body) {
         this.jmap = jmap;
         this.caller = caller;
         this.json = parse(body);
@@ -208,7 +208,7 @@ final class Request {
         return jmap;
     }
 
-    Caller caller() {
+    JmapCaller caller() {
         return caller;
     }
 

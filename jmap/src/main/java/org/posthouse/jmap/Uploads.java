@@ -58,7 +58,7 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
     }
 
     /// An address may be somebody else's tomorrow, the table is not.
-    private static String prefix(Caller caller) {
+    private static String prefix(JmapCaller caller) {
         return caller.store().memoTable(caller.user()) + " ";
     }
 
@@ -72,7 +72,7 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
     }
 
     /// Close it.
-    Optional<MailStore.Body> open(Caller caller, String blobId) {
+    Optional<MailStore.Body> open(JmapCaller caller, String blobId) {
         String prefix = prefix(caller) + blobId + " ";
         return list(caller.store(), prefix, prefix).stream()
                 .filter(kept -> !expired(kept))
@@ -111,7 +111,7 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
     }
 
     /// The same blob again takes the place of the earlier one, and so stays longer.
-    void add(Caller caller, String blobId, NewBody body) {
+    void add(JmapCaller caller, String blobId, NewBody body) {
         MailStore store = caller.store();
         String prefix = prefix(caller);
         long now = clock.millis();
@@ -127,7 +127,7 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
                         List.of(),
                         List.of(message),
                         new TreeMap<>()),
-                Steps.DEADLINE);
+                NumberedActions.DEADLINE);
         List<Kept> all = list(store, prefix, prefix);
         all.sort(Comparator.comparingLong(Kept::uid).reversed());
         Set<String> blobs = new HashSet<>();
@@ -165,10 +165,10 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
         }
         long mailboxId = store.mailbox(Mailbox.UPLOADS, MAILBOX).orElseThrow().id();
         UidSet uids = UidSet.of(some.stream().mapToLong(Kept::uid).sorted().toArray());
-        Action.Expunged _ = store.execute(CommandId.NONE, new Action.Remove(mailboxId, uids), Steps.DEADLINE);
+        Action.Expunged _ = store.execute(CommandId.NONE, new Action.Remove(mailboxId, uids), NumberedActions.DEADLINE);
         SortedMap<String, String> memos = new TreeMap<>();
         some.forEach(kept -> memos.put(kept.key(), ""));
         Action.Done _ = store.execute(
-                CommandId.NONE, new Action.Remember(store.memoTable(Mailbox.UPLOADS), memos), Steps.DEADLINE);
+                CommandId.NONE, new Action.Remember(store.memoTable(Mailbox.UPLOADS), memos), NumberedActions.DEADLINE);
     }
 }

@@ -93,7 +93,7 @@ class BlobsTest extends WritingFixture {
         };
         assertThatThrownBy(() -> writing.blobs()
                         .upload(
-                                new Caller(
+                                new JmapCaller(
                                         ann.address(), forgetful, ann.caller().client()),
                                 endless))
                 .isInstanceOf(RequestException.class);

@@ -300,7 +300,7 @@ class ChangesTest {
                 Jmap.MAIL, user.accountId(), listing.query, listing.state);
         JsonNode response = user.jmap()
                 .request(
-                        new Caller(user.address(), watched, user.caller().client()),
+                        new JmapCaller(user.address(), watched, user.caller().client()),
                         "id",
                         request.toString().getBytes(UTF_8));
         assertThat(response.at("/methodResponses/0/1/added/0/index").intValue()).isEqualTo(20);

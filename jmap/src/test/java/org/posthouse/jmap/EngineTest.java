@@ -141,7 +141,8 @@ class EngineTest {
                 throw new StoreException(StoreException.Kind.NOT_OPEN, "deposed");
             }
         };
-        Caller caller = new Caller(user.address(), deposed, user.caller().client());
+        JmapCaller caller =
+                new JmapCaller(user.address(), deposed, user.caller().client());
         byte[] request = "{\"using\": [], \"methodCalls\": []}".getBytes(UTF_8);
         assertThatThrownBy(() -> user.jmap().request(caller, "id", request)).hasMessage("deposed");
         assertThatThrownBy(() -> user.jmap().states(caller)).hasMessage("deposed");

@@ -146,11 +146,11 @@ public final class JmapFixture implements AutoCloseable {
 
     /// A client.
     public final class User {
-        private final Caller caller;
+        private final JmapCaller caller;
         private final Jmap jmap;
 
         private User(String address, Jmap jmap) {
-            this.caller = new Caller(address, store, InetAddress.getLoopbackAddress());
+            this.caller = new JmapCaller(address, store, InetAddress.getLoopbackAddress());
             this.jmap = jmap;
         }
 
@@ -158,7 +158,7 @@ public final class JmapFixture implements AutoCloseable {
             return caller.user();
         }
 
-        public Caller caller() {
+        public JmapCaller caller() {
             return caller;
         }
 

@@ -65,7 +65,8 @@ class JournalTest extends WritingFixture {
         calls.forEach(call -> ((ObjectNode) call.get(1)).put("accountId", ann.accountId()));
         List.of(Jmap.MAIL, Writing.SUBMISSION, Writing.BLOB).forEach(request.putArray("using")::add);
         try (Jmap engine = fixture.engine(writer)) {
-            Caller caller = new Caller(ann.address(), owner, ann.caller().client());
+            JmapCaller caller =
+                    new JmapCaller(ann.address(), owner, ann.caller().client());
             ArrayNode answers =
                     (ArrayNode) engine.request(caller, "1", request.toString().getBytes(UTF_8))
                             .get("methodResponses");

@@ -5,19 +5,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.directory.Directory;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.smtp.AddressBook;
 import org.posthouse.smtp.HourlyLimit;
 import org.posthouse.smtp.Outgoing;
-import org.posthouse.smtp.Place;
 import org.posthouse.smtp.Quotas;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.smtp.SenderAddresses;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.smtp.Submitter;
 import org.posthouse.smtp.VacationReplies;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
 
 /// Real submission without a cluster. What is for others than the store's users stays in its queue.
 public final class LocalSending {
@@ -41,8 +41,8 @@ public final class LocalSending {
 
     private record Book(Supplier<DirectoryImage> directory) implements AddressBook {
         @Override
-        public Place locate(String address) {
-            return Place.of(Directory.resolve(directory.get(), address));
+        public RecipientPlace locate(String address) {
+            return RecipientPlace.of(Directory.resolve(directory.get(), address));
         }
 
         @Override

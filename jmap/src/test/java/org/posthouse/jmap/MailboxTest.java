@@ -138,7 +138,7 @@ class MailboxTest {
             try {
                 client.jmap()
                         .request(
-                                new Caller(
+                                new JmapCaller(
                                         client.address(), dying, client.caller().client()),
                                 "id",
                                 request);

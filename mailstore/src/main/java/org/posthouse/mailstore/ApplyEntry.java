@@ -15,7 +15,7 @@ final class ApplyEntry {
             case Entry.Stage stage -> {
                 guard(work, stage.epoch());
                 MessageActions.stage(work, stage);
-                yield Answer.number(0);
+                yield ApplyResult.number(0);
             }
             case Entry.Act act -> {
                 guard(work, act.epoch());
@@ -23,7 +23,7 @@ final class ApplyEntry {
             }
             case Entry.Expire expire -> {
                 guard(work, expire.epoch());
-                yield Answer.number(Expiry.apply(work, expire));
+                yield ApplyResult.number(Expiry.apply(work, expire));
             }
             case Entry.Recovered _ -> recovered(work);
             case Entry.Raise raise -> {
@@ -33,7 +33,7 @@ final class ApplyEntry {
                             "a log of level " + raise.level() + "; this release applies up to " + Meta.LEVEL);
                 }
                 work.meta.level = Math.max(work.meta.level, raise.level());
-                yield Answer.number(0);
+                yield ApplyResult.number(0);
             }
         };
     }
@@ -51,7 +51,7 @@ final class ApplyEntry {
         meta.openVersion = open.version();
         meta.open = true;
         meta.elapsedInEpoch = 0;
-        return Answer.number(meta.openIndex);
+        return ApplyResult.number(meta.openIndex);
     }
 
     private static byte[] close(Work work, Entry.Close close) {
@@ -61,7 +61,7 @@ final class ApplyEntry {
             // An owner opened by a later image stays: the order to close is older than its permission.
             meta.open = false;
         }
-        return Answer.number(0);
+        return ApplyResult.number(0);
     }
 
     private static byte[] recovered(Work work) {
@@ -70,7 +70,7 @@ final class ApplyEntry {
         meta.closedVersion = 0;
         meta.open = false;
         ArticleNumbers.recovered(work);
-        return Answer.number(meta.generation);
+        return ApplyResult.number(meta.generation);
     }
 
     private static void guard(Work work, Epoch epoch) {
@@ -82,13 +82,13 @@ final class ApplyEntry {
     private static byte[] act(Work work, Entry.Act act) {
         CommandId command = act.command();
         if (command.session().equals(CommandId.NONE.session())) {
-            return Answer.result(perform(work, act.action()));
+            return ApplyResult.result(perform(work, act.action()));
         }
         byte[] recorded = SessionRecords.recorded(work, command, act.requestHash());
         if (recorded != null) {
             return recorded;
         }
-        byte[] answer = Answer.result(perform(work, act.action()));
+        byte[] answer = ApplyResult.result(perform(work, act.action()));
         SessionRecords.record(work, command, act.requestHash(), answer);
         return answer;
     }
@@ -101,7 +101,7 @@ final class ApplyEntry {
             case Action.Remember remember -> Memos.apply(work, remember);
             case Action.Note note -> TransportQueue.note(work, note);
             case Action.Restore restore -> RestoreActions.apply(work, restore);
-            case Action.Heard heard -> Unheard.heard(work, heard);
+            case Action.Heard heard -> RetryDetection.heard(work, heard);
             case Action.Append append -> MessageActions.append(work, append);
             case Action.Import batch -> ImportActions.apply(work, batch);
             case Action.Replace replace -> MessageActions.replace(work, replace);

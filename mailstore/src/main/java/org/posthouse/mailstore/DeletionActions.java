@@ -203,7 +203,7 @@ final class DeletionActions {
     }
 
     private static MailboxRow target(Work work, String user, String name) {
-        MailboxRow mailbox = work.mailbox(user, MailboxNames.forNew(work, name));
+        MailboxRow mailbox = work.mailbox(user, MailboxNameRules.forNew(work, name));
         if (mailbox == null) {
             long firstMade = work.meta.mailboxNext;
             mailbox = work.mailbox(MailboxActions.create(work, new Action.Create(user, name, ""))

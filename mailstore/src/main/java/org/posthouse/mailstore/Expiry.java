@@ -100,7 +100,7 @@ final class Expiry {
                 return dropMailbox(new ByteReader(what).number());
             }
             case HISTORY -> dropHistory(what);
-            case UNHEARD -> Unheard.expire(work, what, before);
+            case UNHEARD -> RetryDetection.expire(work, what, before);
             default -> throw new IllegalArgumentException("an unknown kind of expiry: " + kind);
         }
         return true;
@@ -135,7 +135,7 @@ final class Expiry {
         work.rows.delete(key);
         UUID like = MessageActions.likenessOf(value);
         if (like != null) {
-            Unheard.outlived(work, like, Keys.deliveryIdOf(key));
+            RetryDetection.outlived(work, like, Keys.deliveryIdOf(key));
         }
     }
 

@@ -98,7 +98,7 @@ final class ImportActions {
     }
 
     private static MailboxRow prepare(Work work, String user, Action.ImportFolder folder) {
-        String name = MailboxNames.forNew(work, folder.name());
+        String name = MailboxNameRules.forNew(work, folder.name());
         MailboxActions.ensureUser(work, user);
         MailboxRow mailbox = folder.id() > 0 ? work.mailbox(folder.id()) : work.mailbox(user, name);
         if (mailbox == null) {

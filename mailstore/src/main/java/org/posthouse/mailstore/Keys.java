@@ -24,7 +24,7 @@ import java.util.UUID;
 /// | `M` | mailbox | [MailboxRow] |
 /// | `N` | user, 0, name | mailbox id |
 /// | `Q` | kind, elapsed time, entry, ordinal | what expires ([Expiry]) |
-/// | `O` | hash of sender, mailbox and content | deliveries that are alike and unheard ([Unheard]) |
+/// | `O` | hash of sender, mailbox and content | deliveries that are alike and unheard ([RetryDetection]) |
 /// | `P` | mailbox, uid without its last eight bits | flags and mod-sequences ([FlagPage]) |
 /// | `R` | mailbox, uid | message row: what never changes of it |
 /// | `S` | session | its exactly-once records |

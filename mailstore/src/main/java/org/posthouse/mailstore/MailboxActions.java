@@ -23,7 +23,7 @@ final class MailboxActions {
                 throw new StoreException(Kind.REFUSED, "not a user: '" + user + "'");
             }
             work.user(user, Rows.UserRow.NONE);
-            make(work, user, MailboxNames.INBOX, "");
+            make(work, user, MailboxNameRules.INBOX, "");
         }
     }
 
@@ -31,9 +31,9 @@ final class MailboxActions {
         boolean known = work.user(action.user()) != null;
         ensureUser(work, action.user());
         if (!known) {
-            action.uses().forEach((name, use) -> make(work, action.user(), MailboxNames.forNew(work, name), use));
+            action.uses().forEach((name, use) -> make(work, action.user(), MailboxNameRules.forNew(work, name), use));
         }
-        MailboxRow inbox = existing(work, action.user(), MailboxNames.INBOX);
+        MailboxRow inbox = existing(work, action.user(), MailboxNameRules.INBOX);
         return new Created(inbox.id, inbox.uidValidity);
     }
 
@@ -71,7 +71,7 @@ final class MailboxActions {
     }
 
     static Created create(Work work, Action.Create action) {
-        String name = MailboxNames.forNew(work, action.name());
+        String name = MailboxNameRules.forNew(work, action.name());
         ensureUser(work, action.user());
         refuseExisting(work, action.user(), name);
         refuseInbox(action.user(), name);
@@ -88,7 +88,7 @@ final class MailboxActions {
 
     /// Among the shared mailboxes `INBOX` would be the only name without regard to case.
     private static void refuseInbox(String user, String name) {
-        if (Mailbox.communal(user) && (name + "/").startsWith(MailboxNames.INBOX + "/")) {
+        if (Mailbox.communal(user) && (name + "/").startsWith(MailboxNameRules.INBOX + "/")) {
             throw new StoreException(Kind.REFUSED, "a shared mailbox cannot be named INBOX");
         }
     }
@@ -102,8 +102,8 @@ final class MailboxActions {
     }
 
     static Done delete(Work work, Action.Delete action) {
-        String name = MailboxNames.canonical(action.name());
-        if (name.equals(MailboxNames.INBOX)) {
+        String name = MailboxNameRules.canonical(action.name());
+        if (name.equals(MailboxNameRules.INBOX)) {
             throw new StoreException(Kind.REFUSED, "INBOX cannot be deleted");
         }
         ensureUser(work, action.user());
@@ -138,13 +138,13 @@ final class MailboxActions {
 
     static Done rename(Work work, Action.Rename action) {
         String user = action.user();
-        String from = MailboxNames.canonical(action.from());
-        String to = MailboxNames.forNew(work, action.to());
+        String from = MailboxNameRules.canonical(action.from());
+        String to = MailboxNameRules.forNew(work, action.to());
         ensureUser(work, user);
         MailboxRow mailbox = existing(work, user, from);
         refuseExisting(work, user, to);
         refuseInbox(user, to);
-        if (from.equals(MailboxNames.INBOX)) {
+        if (from.equals(MailboxNameRules.INBOX)) {
             makeParents(work, user, to);
             MailboxRow made = make(work, user, to, "");
             AccessActions.copyAnnotations(work, mailbox, made);
@@ -162,7 +162,7 @@ final class MailboxActions {
         });
         makeParents(work, user, to);
         for (MailboxRow each : moving) {
-            String renamed = MailboxNames.forNew(work, to + each.name.substring(from.length()));
+            String renamed = MailboxNameRules.forNew(work, to + each.name.substring(from.length()));
             refuseExisting(work, user, renamed);
             work.rows.delete(Keys.named(Keys.NAME, user, each.name));
             work.rows.put(Keys.named(Keys.NAME, user, renamed), idValue(each.id));
@@ -172,9 +172,9 @@ final class MailboxActions {
     }
 
     static Done subscribe(Work work, Action.Subscribe action) {
-        String name = MailboxNames.canonical(action.name());
+        String name = MailboxNameRules.canonical(action.name());
         if (action.subscribed()) {
-            name = MailboxNames.forNew(work, name);
+            name = MailboxNameRules.forNew(work, name);
         }
         ensureUser(work, action.user());
         byte[] key = Keys.named(Keys.SUBSCRIPTION, action.user(), name);

@@ -163,7 +163,7 @@ final class MessageActions {
             // mailbox finds it; its UID is the next.
             record(work, Keys.delivery(mailbox.id, action.deliveryId()), content, mailbox.uidNext, like);
             if (like != null) {
-                Unheard.note(work, like, mailbox.id, mailbox.uidNext, action);
+                RetryDetection.note(work, like, mailbox.id, mailbox.uidNext, action);
             }
             fresh++;
         }
@@ -188,7 +188,7 @@ final class MessageActions {
         if (recorded != null) {
             return new Placed(mailbox.id, repeated(recorded, content), Came.REPEATED);
         }
-        long before = like == null ? 0 : Unheard.repeated(work, like, mailbox.id, action);
+        long before = like == null ? 0 : RetryDetection.repeated(work, like, mailbox.id, action);
         if (before == 0) {
             return null;
         }
@@ -227,7 +227,7 @@ final class MessageActions {
 
     private static MailboxRow target(Work work, String user, String name) {
         MailboxActions.ensureUser(work, user);
-        MailboxRow mailbox = work.mailbox(user, MailboxNames.canonical(name));
+        MailboxRow mailbox = work.mailbox(user, MailboxNameRules.canonical(name));
         if (mailbox == null) {
             throw new StoreException(Kind.NO_SUCH_MAILBOX, "there is no such mailbox");
         }

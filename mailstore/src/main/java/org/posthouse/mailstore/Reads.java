@@ -53,7 +53,7 @@ final class Reads {
             byte[] value = group.index().get(Keys.session(command.session()));
             return Optional.ofNullable(value)
                     .flatMap(records -> SessionRecords.answer(records, command.number()))
-                    .map(Answer::decode);
+                    .map(ApplyResult::decode);
         } finally {
             using.unlock();
         }
@@ -97,7 +97,7 @@ final class Reads {
             return rows.stream()
                     .map(row -> shown(row, parents.contains(row.name), subscribed.contains(row.name)))
                     .sorted(Comparator.comparing(
-                                    (Mailbox mailbox) -> !mailbox.name().equals(MailboxNames.INBOX))
+                                    (Mailbox mailbox) -> !mailbox.name().equals(MailboxNameRules.INBOX))
                             .thenComparing(Mailbox::name))
                     .toList();
         } finally {
@@ -122,7 +122,7 @@ final class Reads {
     }
 
     Optional<Mailbox> mailbox(String user, String name) {
-        String canonical = MailboxNames.canonical(name);
+        String canonical = MailboxNameRules.canonical(name);
         return group.knownMailboxes().get(user, canonical, () -> look(user, canonical));
     }
 

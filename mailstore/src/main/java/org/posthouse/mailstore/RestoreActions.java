@@ -34,8 +34,8 @@ final class RestoreActions {
 
     private static void install(Work work, RestoreStep.Install step) {
         MailboxRow folder = work.mailbox(step.mailboxId());
-        String name = MailboxNames.forNew(work, step.name());
-        if (folder.name.equals(MailboxNames.INBOX) || (name + "/").startsWith(folder.name + "/")) {
+        String name = MailboxNameRules.forNew(work, step.name());
+        if (folder.name.equals(MailboxNameRules.INBOX) || (name + "/").startsWith(folder.name + "/")) {
             throw new StoreException(StoreException.Kind.REFUSED, folder.name + " cannot become " + name);
         }
         long validity = Math.max(folder.uidValidity, step.uidValidityMin());

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.replication.DiskCheck;
 import org.posthouse.replication.Position;
-import org.posthouse.replication.Replica;
+import org.posthouse.replication.ReplicatedState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /// Locks: `state` is held while an entry is applied and by whoever changes the index otherwise (compaction,
 /// repair) or takes a view into the cache; `life` is held for reading by whoever uses index or segments, and
 /// for writing while they are opened, replaced or closed. Take `life` before `state`.
-public final class StorageGroup implements Replica {
+public final class StorageGroup implements ReplicatedState {
     static final Logger LOG = LoggerFactory.getLogger("org.posthouse.mailstore");
     private static final int DIGEST_STEP = 100;
     private static final int DIGESTS_KEPT = 64;
@@ -229,7 +229,7 @@ public final class StorageGroup implements Replica {
                     if (refusal.kind() == Kind.CORRUPT) {
                         throw refusal;
                     }
-                    answer = Answer.refusal(refusal);
+                    answer = ApplyResult.refusal(refusal);
                     work = null;
                     meta.applied = position;
                 }

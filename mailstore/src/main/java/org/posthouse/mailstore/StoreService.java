@@ -92,7 +92,7 @@ public final class StoreService implements MailStore {
     /// @param generation that the epoch is to have at least
     public CompletableFuture<Void> proposeOpen(long imageVersion, long generation) {
         return log.propose(Entry.encode(new Entry.Open(wallMillis.getAsLong(), gate.self(), imageVersion, generation)))
-                .thenAccept(Answer::decode);
+                .thenAccept(ApplyResult::decode);
     }
 
     /// The same in the generation that the epochs are in.
@@ -103,7 +103,7 @@ public final class StoreService implements MailStore {
     /// Proposes to take the virtual server offline, as an image version orders. On the leader, open or not.
     public CompletableFuture<Void> proposeClose(long imageVersion) {
         return log.propose(Entry.encode(new Entry.Close(wallMillis.getAsLong(), imageVersion)))
-                .thenAccept(Answer::decode);
+                .thenAccept(ApplyResult::decode);
     }
 
     /// Lets actions be applied by the rules of this release from here on. To be called on the owner, once no node has
@@ -119,7 +119,7 @@ public final class StoreService implements MailStore {
             return CompletableFuture.completedFuture(null);
         }
         return log.propose(Entry.encode(new Entry.Raise(wallMillis.getAsLong(), epoch.get(), level)))
-                .thenAccept(Answer::decode);
+                .thenAccept(ApplyResult::decode);
     }
 
     /// No action goes by older rules than it must: a new store starts at level 1, and may get mail at once.
@@ -177,7 +177,7 @@ public final class StoreService implements MailStore {
     @Override
     public Optional<Mailbox> mailbox(String user, String name) {
         Optional<Mailbox> found = reads.mailbox(user, name);
-        if (found.isPresent() || !MailboxNames.canonical(name).equals(MailboxNames.INBOX)) {
+        if (found.isPresent() || !MailboxNameRules.canonical(name).equals(MailboxNameRules.INBOX)) {
             return found;
         }
         welcome(user);
@@ -542,7 +542,7 @@ public final class StoreService implements MailStore {
         try {
             byte[] answer = proposed.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
             gate.requireWritten();
-            return Answer.decode(answer);
+            return ApplyResult.decode(answer);
         } catch (TimeoutException e) {
             throw new StoreException(Kind.UNKNOWN, "no majority has answered in time", e);
         } catch (InterruptedException e) {

@@ -79,7 +79,7 @@ public final class TransferRequests {
         try {
             return new ByteWriter()
                     .flag(true)
-                    .blob(Answer.result(store.execute(id, action, COMMIT_WITHIN)))
+                    .blob(ApplyResult.result(store.execute(id, action, COMMIT_WITHIN)))
                     .done();
         } catch (StoreException e) {
             return refusal(e);

@@ -74,8 +74,8 @@ final class TransportQueue {
         List<Onward> unknown = new ArrayList<>();
         for (int i = 0; i < action.onward().size(); i++) {
             UUID like = keys.get(here + i);
-            if (Unheard.repeated(work, like, NO_MAILBOX, action.local()) == 0) {
-                Unheard.noteAlone(work, like, work.entryIndex, action.local());
+            if (RetryDetection.repeated(work, like, NO_MAILBOX, action.local()) == 0) {
+                RetryDetection.noteAlone(work, like, work.entryIndex, action.local());
                 unknown.add(action.onward().get(i));
             }
         }

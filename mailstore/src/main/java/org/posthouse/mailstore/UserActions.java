@@ -31,7 +31,7 @@ final class UserActions {
             return new Done();
         }
         MailboxActions.ensureUser(work, to);
-        String below = free(work, to, MailboxNames.forNew(work, action.below()));
+        String below = free(work, to, MailboxNameRules.forNew(work, action.below()));
         int more = had.mailboxes() + 1;
         if (work.user(to).mailboxes() + more > Limits.MAILBOXES_MAX) {
             throw new StoreException(Kind.LIMIT, "a user has " + Limits.MAILBOXES_MAX + " mailboxes at most");
@@ -76,7 +76,7 @@ final class UserActions {
     /// A name with one more level above can be too long, or have too many levels.
     private static String fitting(Work work, String below, MailboxRow mailbox) {
         try {
-            return MailboxNames.forNew(work, below + "/" + mailbox.name);
+            return MailboxNameRules.forNew(work, below + "/" + mailbox.name);
         } catch (StoreException _) {
             return free(work, mailbox.user, below + "/mailbox " + mailbox.id);
         }

@@ -131,7 +131,7 @@ public final class UserMail {
                         in.number()));
             }
             if (in.position() < TransferRequests.PAGE_BYTES) {
-                all.sort(Comparator.comparing(each -> each.name.equals(MailboxNames.INBOX) ? "" : each.name));
+                all.sort(Comparator.comparing(each -> each.name.equals(MailboxNameRules.INBOX) ? "" : each.name));
                 return all;
             }
         }
@@ -224,8 +224,8 @@ public final class UserMail {
     public <R> R execute(Action<R> action) throws IOException {
         CommandId last = Objects.requireNonNullElseGet(idle.poll(), () -> new CommandId(UUID.randomUUID(), 0, 0));
         CommandId id = new CommandId(last.session(), last.number() + 1, last.number());
-        R result = (R)
-                Answer.decode(repeat(again -> owner.execute(id, action, again)).blob());
+        R result = (R) ApplyResult.decode(
+                repeat(again -> owner.execute(id, action, again)).blob());
         idle.add(id);
         return result;
     }

@@ -54,7 +54,7 @@ final class GateTest {
     }
 
     private void propose(Entry entry) {
-        Object _ = Answer.decode(log.propose(Entry.encode(entry)).join());
+        Object _ = ApplyResult.decode(log.propose(Entry.encode(entry)).join());
     }
 
     @Test
@@ -87,7 +87,7 @@ final class GateTest {
         assertThat(group.openedBy().orElseThrow().node()).isEqualTo("n2.1");
         assertThat(group.openedBy().orElseThrow().epoch()).isGreaterThan(mine);
         byte[] late = Entry.encodeAct(5, mine, CommandId.NONE, new Action.Create(StoreFixture.USER, "late", ""));
-        notOpen(() -> Answer.decode(log.propose(late).join()));
+        notOpen(() -> ApplyResult.decode(log.propose(late).join()));
         notOpen(() -> propose(new Entry.Stage(5, mine, 1, 0, new byte[1])));
         notOpen(() -> propose(new Entry.Expire(5, mine, 1, 1, 1, 1)));
         assertThat(new Reads(group).mailboxes(StoreFixture.USER)).isEmpty();
@@ -135,7 +135,7 @@ final class GateTest {
         Epoch before = store.enter();
         store.proposeClose(900).join();
         Object generation =
-                Answer.decode(log.propose(LogEntries.recovered(2_000_000)).join());
+                ApplyResult.decode(log.propose(LogEntries.recovered(2_000_000)).join());
         assertThat(generation).isEqualTo(2L);
         notOpen(store::enter);
         notOpen(() -> propose(new Entry.Stage(5, before, 1, 0, new byte[1])));
@@ -152,7 +152,7 @@ final class GateTest {
         gate.leaderReady(1);
         store.proposeOpen(1).join();
         Epoch _ = store.enter();
-        Object _ = Answer.decode(log.propose(LogEntries.recovered(7)).join());
+        Object _ = ApplyResult.decode(log.propose(LogEntries.recovered(7)).join());
         notOpen(store::enter);
         assertThat(group.openedBy().orElseThrow().open()).isFalse();
         assertThat(LogEntries.timeMillis(java.nio.ByteBuffer.wrap(LogEntries.recovered(7))))

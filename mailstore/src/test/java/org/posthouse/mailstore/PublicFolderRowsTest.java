@@ -94,7 +94,7 @@ final class PublicFolderRowsTest {
 
     private static void recover(StoreFixture at, int hoursLater) {
         long then = Instant.now().plus(Duration.ofHours(hoursLater)).toEpochMilli();
-        Object _ = Answer.decode(at.log.propose(LogEntries.recovered(then)).join());
+        Object _ = ApplyResult.decode(at.log.propose(LogEntries.recovered(then)).join());
         at.store.proposeOpen(9).join();
     }
 }

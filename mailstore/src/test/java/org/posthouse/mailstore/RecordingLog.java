@@ -7,19 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.posthouse.replication.Position;
-import org.posthouse.replication.Replica;
 import org.posthouse.replication.ReplicatedLog;
+import org.posthouse.replication.ReplicatedState;
 import org.posthouse.replication.ReplicationException;
 
 /// A log that keeps its entries, so that another replica, or one after a crash, can be brought to the same place.
 /// Every seventh index holds nothing for the state machine, as a leader's first entry would.
 final class RecordingLog implements ReplicatedLog {
     private final List<byte[]> entries = new ArrayList<>(); // null where nothing is; index 0 first
-    private final Replica replica;
+    private final ReplicatedState replica;
     private boolean leading = true;
     private int confirmations;
 
-    RecordingLog(Replica replica) {
+    RecordingLog(ReplicatedState replica) {
         this.replica = replica;
         try {
             replica.open();
@@ -65,7 +65,7 @@ final class RecordingLog implements ReplicatedLog {
     }
 
     /// Applies what follows `after`, up to `upTo`, to another replica.
-    synchronized void replay(Replica to, long after, long upTo) {
+    synchronized void replay(ReplicatedState to, long after, long upTo) {
         for (long i = after + 1; i <= upTo; i++) {
             Position position = new Position(1, i);
             byte[] entry = entries.get((int) i);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.replication.Position;
-import org.posthouse.replication.Replica.CheckpointFile;
+import org.posthouse.replication.ReplicatedState.CheckpointFile;
 
 /// Replicas after crashes, restarts and snapshots: the same log makes the same state, and every body is there.
 final class ReplicaTest {

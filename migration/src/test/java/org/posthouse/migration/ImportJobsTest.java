@@ -39,6 +39,9 @@ import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.link.Authority;
+import org.posthouse.login.Sasl;
+import org.posthouse.login.Secret;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
@@ -47,9 +50,6 @@ import org.posthouse.migration.ImportAccount.Stage;
 import org.posthouse.migration.ImportAccount.Task;
 import org.posthouse.session.Login;
 import org.posthouse.session.Upstream;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Sasl;
-import org.posthouse.wire.Secret;
 
 /// Moves, on one store and an image with the real decisions.
 class ImportJobsTest implements ImportNode {

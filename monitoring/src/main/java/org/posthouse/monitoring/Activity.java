@@ -21,7 +21,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
     /// Empty for the status of an earlier release.
     public static Activity in(JsonNode status) {
         return status.hasNonNull(FIELD)
-                ? Json.MAPPER.convertValue(status.get(FIELD), Activity.class)
+                ? MonitoringJson.MAPPER.convertValue(status.get(FIELD), Activity.class)
                 : new Activity(List.of(), List.of(), BackupStatus.of(ClusterImage.EMPTY));
     }
 

@@ -49,19 +49,19 @@ final class AlertLog {
     }
 
     void put(Alert alert) {
-        files.merge(FILE, Json.bytes(List.of(new Entry(alert, new TreeSet<>()))));
+        files.merge(FILE, MonitoringJson.bytes(List.of(new Entry(alert, new TreeSet<>()))));
     }
 
     void told(String channel, List<Alert> alerts) {
         files.merge(
                 FILE,
-                Json.bytes(alerts.stream()
+                MonitoringJson.bytes(alerts.stream()
                         .map(alert -> new Entry(alert, new TreeSet<>(List.of(alert.state() + " " + channel))))
                         .toList()));
     }
 
     private static List<Entry> parse(byte[] json) {
-        return json.length == 0 ? List.of() : List.of(Json.read(json, Entry[].class));
+        return json.length == 0 ? List.of() : List.of(MonitoringJson.read(json, Entry[].class));
     }
 
     private static byte[] merged(byte[] one, byte[] other) {
@@ -77,6 +77,6 @@ final class AlertLog {
                 .skip(RESOLVED_MAX)
                 .toList()
                 .forEach(all::remove);
-        return Json.bytes(all.values());
+        return MonitoringJson.bytes(all.values());
     }
 }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
 
 /// Monitoring on one node. In each round, the node in charge records history, decides alerts and sends notices. That
 /// is the coordinator, or without one the first node that answers.

@@ -102,12 +102,12 @@ public record Notice(String cluster, String node, List<Alert> alerts) {
 
     /// Chat services show `text`, in which they would take `<...>` for a link or a mention.
     byte[] json() {
-        ObjectNode json = Json.MAPPER
+        ObjectNode json = MonitoringJson.MAPPER
                 .createObjectNode()
                 .put("id", id())
                 .put("cluster", cluster)
                 .put("node", node)
                 .put("text", text().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
-        return Json.bytes(json.putPOJO("alerts", alerts));
+        return MonitoringJson.bytes(json.putPOJO("alerts", alerts));
     }
 }

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 
 /// What one node or front end has counted since it started.
 ///
@@ -51,7 +51,7 @@ public record Reading(
         return new LinkService() {
             @Override
             public byte[] call(Link from, Opening head, byte[] request) {
-                return Json.bytes(own.get());
+                return MonitoringJson.bytes(own.get());
             }
         };
     }
@@ -61,8 +61,8 @@ public record Reading(
         Opening head = new Opening(KIND, new TreeMap<>());
         List<Future<Reading>> answers = new ArrayList<>();
         try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
-            processes.forEach(link ->
-                    answers.add(tasks.submit(() -> Json.read(link.call(head, new byte[0], deadline), Reading.class))));
+            processes.forEach(link -> answers.add(
+                    tasks.submit(() -> MonitoringJson.read(link.call(head, new byte[0], deadline), Reading.class))));
         }
         return answers.stream()
                 .filter(answer -> answer.state() == Future.State.SUCCESS)

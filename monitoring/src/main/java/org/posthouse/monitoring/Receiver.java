@@ -18,12 +18,12 @@ public record Receiver(String name, boolean webhook, String to, Trouble.Severity
     /// By name.
     public static List<Receiver> all(Registry registry) {
         return registry.table(TABLE).values().stream()
-                .map(entry -> Json.read(entry.value().getBytes(UTF_8), Receiver.class))
+                .map(entry -> MonitoringJson.read(entry.value().getBytes(UTF_8), Receiver.class))
                 .toList();
     }
 
     /// Adds or replaces it.
     public UpdateRegistry.Write write() {
-        return UpdateRegistry.Write.put(TABLE, name, new String(Json.bytes(this), UTF_8));
+        return UpdateRegistry.Write.put(TABLE, name, new String(MonitoringJson.bytes(this), UTF_8));
     }
 }

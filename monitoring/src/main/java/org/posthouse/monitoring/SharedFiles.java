@@ -21,9 +21,9 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.Opening;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,7 +97,7 @@ final class SharedFiles implements LinkService {
     private void sync(Link node) {
         try {
             Map<String, Integer> theirs =
-                    Json.read(ask(node, ""), Checksums.class).files();
+                    MonitoringJson.read(ask(node, ""), Checksums.class).files();
             Map<String, Integer> ours = checksums();
             Set<String> names = new TreeSet<>(ours.keySet());
             names.addAll(theirs.keySet());
@@ -119,7 +119,7 @@ final class SharedFiles implements LinkService {
     public byte[] call(Link from, Opening head, byte[] request) {
         String name = head.field("file");
         if (name.isEmpty()) {
-            return Json.bytes(new Checksums(checksums()));
+            return MonitoringJson.bytes(new Checksums(checksums()));
         }
         merge(name, request);
         return get(name);

@@ -105,7 +105,8 @@ public final class StatusMetrics {
     }
 
     private void engine(JsonNode engine) {
-        EngineHealth.State state = Json.MAPPER.convertValue(engine.at("/health/state"), EngineHealth.State.class);
+        EngineHealth.State state =
+                MonitoringJson.MAPPER.convertValue(engine.at("/health/state"), EngineHealth.State.class);
         String[] labels = {text(engine, "virtualServer"), text(engine, "name")};
         out.put(Metric.ENGINE_UP, state.scans(), labels);
         out.put(Metric.ENGINE_OUTDATED, state == EngineHealth.State.OUTDATED, labels);

@@ -28,7 +28,7 @@ public record Trouble(String id, Severity severity, String what, long since, Str
 
     /// Those that a status lists.
     public static List<Trouble> in(JsonNode status) {
-        return List.of(Json.MAPPER.convertValue(status.get("troubles"), Trouble[].class));
+        return List.of(MonitoringJson.MAPPER.convertValue(status.get("troubles"), Trouble[].class));
     }
 
     /// The id without what it concerns.

@@ -28,7 +28,7 @@ final class MetricsTest {
 
     static ObjectNode status() {
         try {
-            return (ObjectNode) Json.MAPPER.readTree(
+            return (ObjectNode) MonitoringJson.MAPPER.readTree(
                     Path.of("src/test/resources/status.json").toFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -69,12 +69,12 @@ final class MetricsTest {
     void promtoolAcceptsMetricsRulesAndQueries() throws Exception {
         promtool("check", "metrics");
         promtool("test", "rules", "src/test/resources/rules-test.yml");
-        var queries = Json.MAPPER.readTree(DASHBOARD.toFile()).findValuesAsText("expr").stream()
+        var queries = MonitoringJson.MAPPER.readTree(DASHBOARD.toFile()).findValuesAsText("expr").stream()
                 .map(query -> Map.of("record", "panel", "expr", query.replaceAll("\\$__\\w+", "5m")))
                 .toList();
         Path panels = Files.write(
                 folder.resolve("panels.yml"),
-                Json.bytes(Map.of("groups", List.of(Map.of("name", "panels", "rules", queries)))));
+                MonitoringJson.bytes(Map.of("groups", List.of(Map.of("name", "panels", "rules", queries)))));
         promtool("check", "rules", "--lint=none", RULES.toString(), panels.toString());
     }
 
@@ -110,11 +110,11 @@ final class MetricsTest {
                 .extracting(Trouble::id)
                 .containsExactly(
                         "quarantine-full:vs1", "queue-late:vs1", "queue-held:vs1", "feed-failing:far", "backup-drill");
-        assertThat(NagiosCheck.of(status.set("troubles", Json.MAPPER.valueToTree(troubles)))
+        assertThat(NagiosCheck.of(status.set("troubles", MonitoringJson.MAPPER.valueToTree(troubles)))
                         .exitStatus())
                 .isEqualTo(1);
         troubles.add(new Trouble("x", Trouble.Severity.CRITICAL, "a|b\n", 0, "", ""));
-        NagiosCheck worst = NagiosCheck.of(status.set("troubles", Json.MAPPER.valueToTree(troubles)));
+        NagiosCheck worst = NagiosCheck.of(status.set("troubles", MonitoringJson.MAPPER.valueToTree(troubles)));
         assertThat(worst.exitStatus()).isEqualTo(2);
         assertThat(worst.text()).startsWith("POSTHOUSE CRITICAL - a/b\\x{a} (and 5 more) | troubles=6");
     }

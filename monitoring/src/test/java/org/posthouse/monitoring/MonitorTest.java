@@ -21,10 +21,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
 
 /// Three monitors on simulated time, through the loss of nodes and of the quorum.
 final class MonitorTest {
@@ -137,7 +137,7 @@ final class MonitorTest {
     }
 
     private void rounds(int count, Trouble... troubles) throws IOException {
-        status.set("troubles", Json.MAPPER.valueToTree(troubles));
+        status.set("troubles", MonitoringJson.MAPPER.valueToTree(troubles));
         for (int i = 0; i < count; i++) {
             running.values().forEach(Monitor::round);
             for (Monitor monitor : running.values()) {
@@ -251,7 +251,9 @@ final class MonitorTest {
         Notice notice = new Notice("mail", "n1", List.of(new Alert(trouble("a\r\nBcc: <!channel>", WARNING), 1, 0)));
         assertThat(new String(notice.mail("example.org", "ops@example.net"), UTF_8))
                 .doesNotContain("\nBcc");
-        assertThat(Json.read(notice.json(), JsonNode.class).path("text").asText())
+        assertThat(MonitoringJson.read(notice.json(), JsonNode.class)
+                        .path("text")
+                        .asText())
                 .contains("&lt;!channel&gt;");
     }
 }

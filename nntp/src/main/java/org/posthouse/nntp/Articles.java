@@ -84,7 +84,7 @@ record Articles(NewsSession session, Newsgroup group) {
             return session.server().pathName() + " " + own;
         }
         PublicFolders folders = new PublicFolders(store());
-        List<History.Place> copies = session.server().intake().history().find(article.messageId());
+        List<ArticleHistory.Place> copies = session.server().intake().history().find(article.messageId());
         StringBuilder xref = new StringBuilder(session.server().pathName());
         for (String name : article.newsgroups().stream().distinct().toList()) {
             if (name.equals(group.name())) {

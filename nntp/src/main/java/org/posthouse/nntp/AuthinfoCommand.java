@@ -1,8 +1,8 @@
 package org.posthouse.nntp;
 
 import java.io.IOException;
+import org.posthouse.login.SaslExchange;
 import org.posthouse.session.Authentication;
-import org.posthouse.wire.SaslExchange;
 
 /// The log-in: AUTHINFO USER and PASS, or AUTHINFO SASL (RFC 4643).
 final class AuthinfoCommand {

@@ -13,7 +13,7 @@ final class CapabilitiesCommand {
             "HDR",
             "XPAT",
             "NEWNEWS",
-            "LIST " + ListCommand.KEYWORDS);
+            "LIST " + NewsListCommand.KEYWORDS);
 
     private CapabilitiesCommand() {}
 

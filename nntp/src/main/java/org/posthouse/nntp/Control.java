@@ -33,10 +33,10 @@ final class Control {
 
     private final MailStore store;
     private final PublicFolders folders;
-    private final History history;
+    private final ArticleHistory history;
     private final String pathName;
 
-    Control(MailStore store, History history, String pathName) {
+    Control(MailStore store, ArticleHistory history, String pathName) {
         this.store = store;
         this.folders = new PublicFolders(store);
         this.history = history;
@@ -64,8 +64,8 @@ final class Control {
     /// @param repeated whether an owner before has begun this command, and may have withdrawn them
     /// @throws ArticleRefusal if there are none
     Runnable cancelBy(String user, String target, boolean repeated) {
-        List<History.Place> here = NewsArguments.isMessageId(target) ? history.find(target) : List.of();
-        List<History.Place> own =
+        List<ArticleHistory.Place> here = NewsArguments.isMessageId(target) ? history.find(target) : List.of();
+        List<ArticleHistory.Place> own =
                 here.stream().filter(place -> mayCancel(user, place)).toList();
         if (own.isEmpty()
                 && !(repeated && here.isEmpty() && NewsArguments.isMessageId(target) && history.knows(target))) {
@@ -74,7 +74,7 @@ final class Control {
         return () -> remove(target, own, user);
     }
 
-    private boolean mayCancel(String user, History.Place place) {
+    private boolean mayCancel(String user, ArticleHistory.Place place) {
         Optional<PublicFolder> folder = folders.byId(place.mailboxId());
         if (folder.filter(it -> folders.rights(it, user).has(Rights.DELETE_MESSAGES | Rights.EXPUNGE))
                 .isPresent()) {
@@ -128,7 +128,7 @@ final class Control {
             return;
         }
         history.remember(target); // it may come after its cancel (RFC 5537 section 5.3)
-        List<History.Place> places = history.find(target).stream()
+        List<ArticleHistory.Place> places = history.find(target).stream()
                 .filter(place -> folders.byId(place.mailboxId())
                         .filter(folder -> groups.matches(folder.settings().newsgroup()))
                         .isPresent())
@@ -136,8 +136,8 @@ final class Control {
         remove(target, places, "feed " + peer.name());
     }
 
-    private void remove(String messageId, List<History.Place> places, String who) {
-        for (History.Place place : places) {
+    private void remove(String messageId, List<ArticleHistory.Place> places, String who) {
+        for (ArticleHistory.Place place : places) {
             Action.Expunged _ = store.execute(
                     CommandId.NONE, new Action.Remove(place.mailboxId(), UidSet.of(place.uid()), true), DEADLINE);
         }

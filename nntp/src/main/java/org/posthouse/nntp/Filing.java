@@ -20,12 +20,12 @@ final class Filing {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     private final MailStore store;
-    private final History history;
+    private final ArticleHistory history;
     private final NewsSite site;
     private final InstantSource clock;
     private final List<Object> locks = Stream.generate(Object::new).limit(64).toList();
 
-    Filing(MailStore store, History history, NewsSite site, InstantSource clock) {
+    Filing(MailStore store, ArticleHistory history, NewsSite site, InstantSource clock) {
         this.store = store;
         this.history = history;
         this.site = site;

@@ -20,7 +20,7 @@ public final class Intake {
 
     private final Settings settings;
     private final NewsSite site;
-    private final History history;
+    private final ArticleHistory history;
     private final Injection injection;
     private final Transit transit;
     private final Feeds feeds;
@@ -34,7 +34,7 @@ public final class Intake {
     public Intake(MailStore store, Settings settings, NewsSite site, InstantSource clock) {
         this.settings = settings;
         this.site = site;
-        history = new History(store, settings.pathName, clock);
+        history = new ArticleHistory(store, settings.pathName, clock);
         Filing filing = new Filing(store, history, site, clock);
         Control control = new Control(store, history, settings.pathName);
         injection = new Injection(store, settings, site, filing, control, clock);
@@ -42,7 +42,7 @@ public final class Intake {
         feeds = new Feeds(store, settings.pathName, site, clock);
     }
 
-    History history() {
+    ArticleHistory history() {
         return history;
     }
 

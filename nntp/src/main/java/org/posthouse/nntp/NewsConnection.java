@@ -3,6 +3,7 @@ package org.posthouse.nntp;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import org.posthouse.link.SessionToken;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.session.ClientSession;
 import org.posthouse.session.Conversation;
@@ -10,7 +11,6 @@ import org.posthouse.session.Login;
 import org.posthouse.session.LoginException;
 import org.posthouse.session.SessionService;
 import org.posthouse.wire.LogText;
-import org.posthouse.wire.SessionToken;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

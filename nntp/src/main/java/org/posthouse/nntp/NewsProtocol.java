@@ -1,9 +1,9 @@
 package org.posthouse.nntp;
 
 import java.util.Optional;
+import org.posthouse.link.SessionToken;
 import org.posthouse.session.Login;
 import org.posthouse.session.Protocol;
-import org.posthouse.wire.SessionToken;
 
 /// NNTP as a front end speaks it while it keeps a session.
 final class NewsProtocol implements Protocol {

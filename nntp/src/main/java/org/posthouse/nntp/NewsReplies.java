@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import org.posthouse.link.SessionToken;
 import org.posthouse.mail.Octets;
-import org.posthouse.wire.SessionToken;
 
 /// Gathers replies, which go out when there are many or the client waits. A long one goes out in parts, each with the
 /// *place* that it reaches, in the command's own terms: an article number, a group's name. The next owner carries the

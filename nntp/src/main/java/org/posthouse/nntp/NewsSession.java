@@ -9,13 +9,13 @@ import java.net.InetAddress;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.session.ClientSession;
 import org.posthouse.session.CommandReader;
 import org.posthouse.session.Login;
 import org.posthouse.wire.DotReader;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
 
 /// One NNTP session: what its commands share, and its part of the token. Nothing in that is signed, since each command
 /// checks the user's rights anew.
@@ -225,6 +225,6 @@ final class NewsSession extends ClientSession {
         slots.put(SELECTION_SLOT, selection.slot());
         slots.put(MECHANISMS_SLOT, mechanisms.getBytes(UTF_8));
         slots.put(OVER_SLOT, new byte[over() ? 1 : 0]);
-        relayed().send(Unit.Kind.LINES, slots, bytes, 0, count);
+        relayed().send(SessionUpdate.Kind.LINES, slots, bytes, 0, count);
     }
 }

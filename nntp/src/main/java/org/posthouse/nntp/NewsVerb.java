@@ -8,8 +8,8 @@ enum NewsVerb {
     MODE(Kind.OPEN, ModeCommand::run, "READER | STREAM"),
     STARTTLS(Kind.OPEN, StarttlsCommand::run, ""),
     AUTHINFO(Kind.OPEN, AuthinfoCommand::run, "USER name | PASS password | SASL mechanism [response]"),
-    GROUP(Kind.READS, GroupCommand::run, "newsgroup"),
-    LISTGROUP(Kind.READS, GroupCommand::list, "[newsgroup [range]]"),
+    GROUP(Kind.READS, NewsGroupCommand::run, "newsgroup"),
+    LISTGROUP(Kind.READS, NewsGroupCommand::list, "[newsgroup [range]]"),
     LAST(Kind.READS, NextCommand::last, ""),
     NEXT(Kind.READS, NextCommand::run, ""),
     ARTICLE(Kind.READS, ArticleCommand.ARTICLE::run, "[number | message-id]"),
@@ -21,7 +21,7 @@ enum NewsVerb {
     HDR(Kind.READS, HdrCommand::run, "header [range | message-id]"),
     XHDR(Kind.READS, HdrCommand::old, "header [range | message-id]"),
     XPAT(Kind.READS, HdrCommand::pattern, "header range | message-id pattern"),
-    LIST(Kind.READS, ListCommand::run, "[" + ListCommand.KEYWORDS.replace(" ", " | ") + "] [wildmat]"),
+    LIST(Kind.READS, NewsListCommand::run, "[" + NewsListCommand.KEYWORDS.replace(" ", " | ") + "] [wildmat]"),
     NEWGROUPS(Kind.READS, NewgroupsCommand::run, "yyyymmdd hhmmss [GMT]"),
     NEWNEWS(Kind.READS, NewnewsCommand::run, "wildmat yyyymmdd hhmmss [GMT]"),
     POST(Kind.OFFERS, PostCommand::run, ""),
@@ -30,7 +30,7 @@ enum NewsVerb {
     TAKETHIS(Kind.BRINGS, TakethisCommand::run, "message-id"),
     DATE(Kind.OPEN, DateCommand::run, ""),
     HELP(Kind.OPEN, HelpCommand::run, ""),
-    QUIT(Kind.OPEN, QuitCommand::run, "");
+    QUIT(Kind.OPEN, NewsQuitCommand::run, "");
 
     private enum Kind {
         /// Also before the log-in.

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderSettings;
 import org.posthouse.folders.PublicFolder;
+import org.posthouse.link.Authority;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
@@ -36,7 +37,6 @@ import org.posthouse.mailstore.RestoreStep;
 import org.posthouse.testkit.Inn;
 import org.posthouse.testkit.NntpClient;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServerTrust;
 import org.posthouse.wire.ServiceGate;
@@ -173,7 +173,7 @@ class FeedTest {
     @Test
     void aRestoredFolderIsKnownAndFedAgain() throws IOException {
         String fed = add();
-        History history = news.owner().intake().history();
+        ArticleHistory history = news.owner().intake().history();
         history.tend(Duration.ofDays(10));
         Feed feed = feed();
         feed.round();
@@ -187,8 +187,8 @@ class FeedTest {
         news.run(new Action.Restore(new RestoreStep.Install(
                 restored, group.name(), "", group.mailbox().acl(), 1, group.id(), UidSet.of(1))));
 
-        assertThat(history.find(fed)).containsExactly(new History.Place(restored, 1));
-        assertThat(history.find(newer)).containsExactly(new History.Place(restored, 2));
+        assertThat(history.find(fed)).containsExactly(new ArticleHistory.Place(restored, 1));
+        assertThat(history.find(newer)).containsExactly(new ArticleHistory.Place(restored, 2));
         far.replies.put("CHECK " + fed, "438 " + fed);
         feed().round();
         assertThat(far.articles).hasSize(2).last().asString().contains(newer, "origin.test");

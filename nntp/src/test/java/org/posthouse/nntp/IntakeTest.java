@@ -167,7 +167,7 @@ class IntakeTest {
         assertThat(server.intake().history().find(id)).isEmpty();
 
         news.run(new Action.Move(new PublicFolders(news.store).held(moderated).id(), UidSet.of(1), moderated.id()));
-        assertThat(server.intake().history().find(id)).containsExactly(new History.Place(moderated.id(), 1));
+        assertThat(server.intake().history().find(id)).containsExactly(new ArticleHistory.Place(moderated.id(), 1));
         assertThat(takeThis(id(), moderated.name(), "Approved: " + BERT)).startsWith("239");
         try (NntpClient bert = TestNews.client(address, BERT)) {
             assertThat(bert.post(proto(moderated.name()))).endsWith("is posted");
@@ -265,18 +265,18 @@ class IntakeTest {
     void theHistoryKnowsMailAndForgetsOnlyWhatIsGoneAndOld() {
         String stays = id();
         String goes = id();
-        History history = server.intake().history();
+        ArticleHistory history = server.intake().history();
         assertThat(history.knows(goes)).isFalse();
         exchange.append(group, "Message-Id: " + stays + "\r\n\r\nmail\r\n");
         exchange.append(group, "Message-Id: " + goes + "\r\n\r\nmail\r\n");
-        assertThat(history.find(goes)).containsExactly(new History.Place(group.id(), 2));
+        assertThat(history.find(goes)).containsExactly(new ArticleHistory.Place(group.id(), 2));
         assertThat(news.owner().intake().history().knows(goes))
                 .as("before it is written")
                 .isTrue();
 
         history.tend(Duration.ofDays(10));
         news.run(new Action.Remove(group.id(), UidSet.of(2)));
-        History next = news.owner().intake().history();
+        ArticleHistory next = news.owner().intake().history();
         news.now = news.now.plus(Duration.ofDays(10));
         next.tend(Duration.ofDays(10));
         assertThat(next.find(goes)).isEmpty();
@@ -284,7 +284,7 @@ class IntakeTest {
         news.now = news.now.plus(Duration.ofDays(2));
         next.tend(Duration.ofDays(10));
         assertThat(next.knows(goes)).isFalse();
-        assertThat(next.find(stays)).containsExactly(new History.Place(group.id(), 1));
+        assertThat(next.find(stays)).containsExactly(new ArticleHistory.Place(group.id(), 1));
     }
 
     @Test
@@ -382,7 +382,7 @@ class IntakeTest {
     private static String codes(Loss loss, String command, String article) {
         String sent = article.replace("\n.", "\n..") + ".\r\n";
         ScriptedSession session = news.scripted(news.owner(), FEEDER, command + "\r\n", sent, "QUIT\r\n");
-        int loggedIn = 2; // units: the reply, the ticket
+        int loggedIn = 2; // updates: the reply, the ticket
         switch (loss) {
             case BEFORE_THE_PROMPT -> session.logIn(loggedIn);
             case BEHIND_THE_PROMPT -> session.logIn(loggedIn + 1);

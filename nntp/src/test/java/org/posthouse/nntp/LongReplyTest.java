@@ -19,7 +19,7 @@ import org.posthouse.session.ScriptedSession;
 /// A reader whose owner is lost. Each owner is a server of its own, which has nothing but the store and the token.
 class LongReplyTest {
     private static final int ALL = Integer.MAX_VALUE;
-    private static final int LOGGED_IN = 2; // units: the reply, the ticket
+    private static final int LOGGED_IN = 2; // updates: the reply, the ticket
     private static final int MANY = 520; // in three slices
     private static final String LONG = "Message-ID: <long@a>\r\n\r\n" + ".\n.\r\n".repeat(40_000) + "last";
 
@@ -58,7 +58,7 @@ class LongReplyTest {
     }
 
     @Test
-    void theClientHearsTheSameIfTheOwnerIsLostAfterEveryUnit() {
+    void theClientHearsTheSameIfTheOwnerIsLostAfterEveryUpdate() {
         groups.add(many("same.many"), List.of(LONG));
         for (int i = 0; i < 20; i++) {
             groups.make("same." + "n".repeat(150) + i, FolderRole.READER);
@@ -78,7 +78,7 @@ class LongReplyTest {
         ScriptedSession session = news.scripted(news.owner(), TestNews.ANNA, script);
         session.logIn(LOGGED_IN);
         int inside = 0;
-        for (int owners = 0; !session.over() && owners < 2 * undisturbed.units(); owners++) {
+        for (int owners = 0; !session.over() && owners < 2 * undisturbed.updates(); owners++) {
             inside += NewsReplies.inside(session.place()) ? 1 : 0;
             session.nextOwner(news.owner());
             session.goOn(2);

@@ -9,6 +9,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.SaslExchange.Mechanisms;
+import org.posthouse.login.Secret;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Gate;
@@ -23,10 +27,6 @@ import org.posthouse.session.ScriptedSession;
 import org.posthouse.testkit.NntpClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.SaslExchange.Mechanisms;
-import org.posthouse.wire.Secret;
 import org.posthouse.wire.ServiceGate;
 
 /// A news server over a real storage group, whose log has one member. Every user exists; the password is `se cret`.

@@ -9,7 +9,7 @@ final class CapaCommand {
 
     private CapaCommand() {}
 
-    static void run(Session session, Arguments in) {
+    static void run(Pop3Session session, Pop3Arguments in) {
         in.end();
         Replies out = session.out();
         out.ok("That is what this server can do");
@@ -19,7 +19,7 @@ final class CapaCommand {
         }
         if (session.loginAllowed()) {
             out.line("USER");
-            out.line("SASL " + String.join(" ", AuthCommand.mechanisms(session)));
+            out.line("SASL " + String.join(" ", Pop3AuthCommand.mechanisms(session)));
         }
         // Before the log-in the strictest that there is, and that it depends on the user (sections 6.5 and 6.7).
         String varies = session.loggedIn() ? "" : " USER";

@@ -7,7 +7,7 @@ final class DeleCommand {
 
     private DeleCommand() {}
 
-    static void run(Session session, Arguments in) {
+    static void run(Pop3Session session, Pop3Arguments in) {
         int at = session.maildrop().position(in.number());
         in.end();
         Marks deleted = session.maildrop().deleted();

@@ -7,7 +7,7 @@ final class LangCommand {
 
     private LangCommand() {}
 
-    static void run(Session session, Arguments in) {
+    static void run(Pop3Session session, Pop3Arguments in) {
         Replies out = session.out();
         if (!in.more()) {
             out.ok("These are spoken");

@@ -3,7 +3,7 @@ package org.posthouse.pop3;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.posthouse.wire.SessionToken;
+import org.posthouse.link.SessionToken;
 
 /// Which messages a session has marked in one way, by position. In the token they lie on pages, so that a command
 /// sends little however many there are. They are not signed: a front end could as well say the commands.

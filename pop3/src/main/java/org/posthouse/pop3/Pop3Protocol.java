@@ -3,9 +3,9 @@ package org.posthouse.pop3;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.posthouse.link.SessionToken;
 import org.posthouse.session.Login;
 import org.posthouse.session.Protocol;
-import org.posthouse.wire.SessionToken;
 
 /// POP3 as a front end speaks it while it keeps a session.
 final class Pop3Protocol implements Protocol {

@@ -41,7 +41,7 @@ public final class Pop3Server extends SessionServer {
 
     @Override
     protected Conversation conversation(ClientSession.Origin origin) {
-        return new Connection(origin, this);
+        return new Pop3Connection(origin, this);
     }
 
     Pop3Policy policy() {

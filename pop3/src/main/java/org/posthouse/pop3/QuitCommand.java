@@ -24,7 +24,7 @@ final class QuitCommand {
 
     private QuitCommand() {}
 
-    static void run(Session session, Arguments in) throws IOException {
+    static void run(Pop3Session session, Pop3Arguments in) throws IOException {
         in.end();
         if (session.loggedIn()) {
             update(session);
@@ -33,7 +33,7 @@ final class QuitCommand {
         session.end();
     }
 
-    private static void update(Session session) throws IOException {
+    private static void update(Pop3Session session) throws IOException {
         Maildrop maildrop = session.maildrop();
         long inbox = maildrop.moment().mailboxId();
         int days = session.server().policy().expireDays();
@@ -63,7 +63,7 @@ final class QuitCommand {
         return UidSet.of(uids.limit(Action.Remove.MESSAGES_MAX).toArray());
     }
 
-    private static UidSet retrievedAndOlder(Session session, long inbox, int days) {
+    private static UidSet retrievedAndOlder(Pop3Session session, long inbox, int days) {
         long before = session.server().now().minus(Duration.ofDays(days)).getEpochSecond();
         MailboxView view = session.store().view(inbox);
         UidSet retrieved = atMost(IntStream.range(0, view.size())
@@ -75,7 +75,7 @@ final class QuitCommand {
     }
 
     /// `-ERR` would say that nothing was deleted.
-    private static void flag(Session session, long inbox, UidSet uids, Flags flags) throws IOException {
+    private static void flag(Pop3Session session, long inbox, UidSet uids, Flags flags) throws IOException {
         try {
             session.execute(new Action.StoreFlags(inbox, uids, Action.Change.ADD, flags, OptionalLong.empty()));
         } catch (StoreException e) {

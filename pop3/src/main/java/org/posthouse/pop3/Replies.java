@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.posthouse.wire.SessionToken;
+import org.posthouse.link.SessionToken;
 
 /// Gathers replies, which go out when there are many or the client waits. Only a multi-line reply ever goes out in
 /// parts. The token then says how much of it the client has: the next owner carries the command out again and leaves

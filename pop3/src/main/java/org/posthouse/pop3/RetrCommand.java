@@ -14,21 +14,21 @@ final class RetrCommand {
 
     private RetrCommand() {}
 
-    static void run(Session session, Arguments in) throws IOException {
+    static void run(Pop3Session session, Pop3Arguments in) throws IOException {
         int at = session.maildrop().position(in.number());
         in.end();
         send(session, at, ALL);
         session.maildrop().retrieved().add(at);
     }
 
-    static void top(Session session, Arguments in) throws IOException {
+    static void top(Pop3Session session, Pop3Arguments in) throws IOException {
         int at = session.maildrop().position(in.number());
         long lines = in.number();
         in.end();
         send(session, at, lines);
     }
 
-    private static void send(Session session, int at, long bodyLines) throws IOException {
+    private static void send(Pop3Session session, int at, long bodyLines) throws IOException {
         try (MailStore.Body body = session.maildrop().body(at)) {
             MessageLines lines = new MessageLines(session.out(), bodyLines);
             if (session.downgrades() && eightBitHeader(body)) {

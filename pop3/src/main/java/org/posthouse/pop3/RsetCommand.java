@@ -5,7 +5,7 @@ final class RsetCommand {
 
     private RsetCommand() {}
 
-    static void run(Session session, Arguments in) {
+    static void run(Pop3Session session, Pop3Arguments in) {
         in.end();
         session.maildrop().deleted().clear();
         session.maildrop().retrieved().clear();

@@ -5,7 +5,7 @@ final class StatCommand {
 
     private StatCommand() {}
 
-    static void run(Session session, Arguments in) {
+    static void run(Pop3Session session, Pop3Arguments in) {
         in.end();
         Listing listing = session.maildrop().listing();
         Marks deleted = session.maildrop().deleted();

@@ -7,7 +7,7 @@ final class StlsCommand {
 
     private StlsCommand() {}
 
-    static void run(Session session, Arguments in) throws IOException {
+    static void run(Pop3Session session, Pop3Arguments in) throws IOException {
         in.end();
         if (!possible(session)) {
             throw new Refusal("TLS cannot be started now");
@@ -17,7 +17,7 @@ final class StlsCommand {
     }
 
     /// Not after UTF8 (RFC 6856 section 2.1).
-    static boolean possible(Session session) {
+    static boolean possible(Pop3Session session) {
         return session.duplex().offersTls() && !session.secure() && !session.loggedIn() && !session.utf8();
     }
 }

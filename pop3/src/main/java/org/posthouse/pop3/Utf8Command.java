@@ -5,7 +5,7 @@ final class Utf8Command {
 
     private Utf8Command() {}
 
-    static void run(Session session, Arguments in) {
+    static void run(Pop3Session session, Pop3Arguments in) {
         in.end();
         session.enableUtf8();
         session.out().ok("UTF-8 it is");

@@ -7,5 +7,5 @@
 /// - Nothing is deleted but by QUIT, and then all in one log entry.
 /// - No message is held in memory whole.
 ///
-/// Read first: [Verb], the command set; [Connection], the loop and the one place where failures become replies.
+/// Read first: [Pop3Verb], the command set; [Pop3Connection], the loop and the one place where failures become replies.
 package org.posthouse.pop3;

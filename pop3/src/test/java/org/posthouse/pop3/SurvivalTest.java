@@ -16,6 +16,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.link.SessionToken;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -23,14 +26,11 @@ import org.posthouse.mailstore.Changes;
 import org.posthouse.session.ScriptedSession;
 import org.posthouse.session.Tickets;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
-import org.posthouse.wire.SessionToken;
 
 /// A session whose owner is lost. Each owner is a server of its own, which has nothing but the store and the token.
 class SurvivalTest {
     private static final int ALL = Integer.MAX_VALUE;
-    private static final int LOGGED_IN = 2; // units: the reply, the ticket
+    private static final int LOGGED_IN = 2; // updates: the reply, the ticket
     private static final String LONG = "Subject: long\r\n\r\n" + ".a line that begins with a dot\n".repeat(7_000);
     private static final String SHORT = "Subject: short\r\n\r\nhello\r\n";
     private static final String[] SCRIPT = {
@@ -76,23 +76,23 @@ class SurvivalTest {
         ScriptedSession undisturbed = session(server.user(SHORT, LONG, SHORT, LONG), SCRIPT);
         undisturbed.logIn(ALL);
         assertThat(undisturbed.heard()).endsWith("+OK Bye\r\n").containsOnlyOnce("-ERR");
-        for (int units = LOGGED_IN; units < undisturbed.units(); units++) {
+        for (int updates = LOGGED_IN; updates < undisturbed.updates(); updates++) {
             for (boolean unheard : List.of(false, true)) {
                 String user = server.user(SHORT, LONG, SHORT, LONG);
                 long before = server.view(user).highestModSeq();
                 ScriptedSession session = session(user, SCRIPT);
                 if (unheard) {
-                    session.logInUnheard(units);
+                    session.logInUnheard(updates);
                 } else {
-                    session.logIn(units);
+                    session.logIn(updates);
                 }
                 server.add(user, SHORT);
-                for (int owners = 0; !session.over() && owners < undisturbed.units(); owners++) {
+                for (int owners = 0; !session.over() && owners < undisturbed.updates(); owners++) {
                     session.nextOwner(server.owner(Duration.ZERO));
                     session.goOn(2);
                 }
                 assertThat(session.heard().equals(undisturbed.heard()))
-                        .as("the same with a loss after %d units, unheard: %s", units, unheard)
+                        .as("the same with a loss after %d updates, unheard: %s", updates, unheard)
                         .isTrue();
                 assertThat(Listing.uids(server.view(user))).containsExactly(1, 4, 5);
                 assertThat(server.view(user).flags(0).has(Flags.SEEN)).isTrue();

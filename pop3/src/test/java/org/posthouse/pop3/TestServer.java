@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -28,8 +30,6 @@ import org.posthouse.session.ClientRules;
 import org.posthouse.session.Login;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.SaslExchange.Mechanisms;
 import org.posthouse.wire.ServiceGate;
 
 /// A POP3 server over a real storage group, whose log has one member. Every user exists; the password is `se cret`.

@@ -37,7 +37,7 @@ public final class Quarantine {
     private final InstantSource clock;
     private final Records<Held> held;
     private final Incidents incidents;
-    private final Verdicts verdicts;
+    private final StoredVerdicts verdicts;
     private final List<Object> locks =
             Stream.generate(Object::new).limit(STRIPES).toList();
 
@@ -49,11 +49,11 @@ public final class Quarantine {
         this.clock = clock;
         this.held = new Records<>(store, "held/", Held.class);
         this.incidents = new Incidents(store);
-        this.verdicts = new Verdicts(store, clock);
+        this.verdicts = new StoredVerdicts(store, clock);
     }
 
     /// What was scanned before.
-    public Verdicts verdicts() {
+    public StoredVerdicts verdicts() {
         return verdicts;
     }
 

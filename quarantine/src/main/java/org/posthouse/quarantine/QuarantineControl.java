@@ -89,7 +89,7 @@ public final class QuarantineControl {
     /// Messages in quarantine, newest first.
     ///
     /// @param released whether also those that nobody waits for any more
-    public List<Listed> list(Filter which, boolean released, int max) {
+    public List<Listed> list(QuarantineFilter which, boolean released, int max) {
         return matching(which, released)
                 .limit(max)
                 .map(message -> Listed.of(site.virtualServer(), message))
@@ -97,20 +97,20 @@ public final class QuarantineControl {
     }
 
     /// Newest first.
-    public List<Listed> incidents(Filter which, int max) {
+    public List<Listed> incidents(QuarantineFilter which, int max) {
         return incidents(which)
                 .limit(max)
                 .map(incident -> Listed.of(site.virtualServer(), incident))
                 .toList();
     }
 
-    public QuarantineReport report(Filter which) {
+    public QuarantineReport report(QuarantineFilter which) {
         return QuarantineReport.of(site.virtualServer(), quarantine, incidents(which));
     }
 
     /// Up to 1 MB of a message; nothing at its end.
     public byte[] read(String id, long offset) {
-        Held message = matching(Filter.ofId(id), true)
+        Held message = matching(QuarantineFilter.ofId(id), true)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(id + " is not in quarantine"));
         try (MailStore.Body body = quarantine.body(message.number())) {
@@ -124,7 +124,7 @@ public final class QuarantineControl {
     /// @param to who gets a copy instead; `""` for nobody
     /// @param force whether also viruses and what was recalled
     /// @param by who asks for it
-    public Changed release(Filter which, String to, boolean force, String by) {
+    public Changed release(QuarantineFilter which, String to, boolean force, String by) {
         Releases releases = new Releases(quarantine, mailer);
         return change(
                 which,
@@ -138,7 +138,7 @@ public final class QuarantineControl {
     }
 
     /// Deletes messages for the recipients that the filter names. Their incidents stay.
-    public Changed delete(Filter which, String by) {
+    public Changed delete(QuarantineFilter which, String by) {
         return change(
                 which,
                 true,
@@ -146,8 +146,9 @@ public final class QuarantineControl {
                         Changed.of(quarantine.delete(message.number(), which::concerns, "from quarantine, by " + by)));
     }
 
-    private Changed change(Filter which, boolean released, Function<Held, Changed> change) {
-        if (which.equals(Filter.ALL) || (!which.id().isEmpty() && which.id().length() < ID_CHARS_MIN)) {
+    private Changed change(QuarantineFilter which, boolean released, Function<Held, Changed> change) {
+        if (which.equals(QuarantineFilter.ALL)
+                || (!which.id().isEmpty() && which.id().length() < ID_CHARS_MIN)) {
             throw new IllegalArgumentException(
                     "say which messages; an id needs at least " + ID_CHARS_MIN + " characters");
         }
@@ -158,7 +159,7 @@ public final class QuarantineControl {
         return sum.get();
     }
 
-    private Stream<Held> matching(Filter which, boolean released) {
+    private Stream<Held> matching(QuarantineFilter which, boolean released) {
         return quarantine
                 .messages()
                 .filter(message -> which.matches(message.incident()))
@@ -166,7 +167,7 @@ public final class QuarantineControl {
                         .stream().anyMatch(which::concerns));
     }
 
-    private Stream<Incident> incidents(Filter which) {
+    private Stream<Incident> incidents(QuarantineFilter which) {
         return quarantine
                 .incidents()
                 .takeWhile(incident -> incident.seconds() >= which.sinceSeconds())

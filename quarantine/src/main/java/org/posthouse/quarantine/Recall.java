@@ -54,7 +54,7 @@ public final class Recall {
     /// What [#take] would take.
     ///
     /// @throws IllegalArgumentException if that is too much
-    public Result preview(Filter which) {
+    public Result preview(QuarantineFilter which) {
         Search found = new Search(which);
         return new Result(
                 found.matches.values().stream()
@@ -67,7 +67,7 @@ public final class Recall {
     ///
     /// @param id the same on all virtual servers
     /// @param by who asks for it
-    public Result take(String id, Filter which, String by) {
+    public Result take(String id, QuarantineFilter which, String by) {
         if (!id.matches("[0-9a-f]{12}")) {
             throw new IllegalArgumentException("a recall's id has 12 hexadecimal digits");
         }
@@ -89,7 +89,7 @@ public final class Recall {
         private final Set<Long> unreadable = new HashSet<>();
         private int copies;
 
-        Search(Filter which) {
+        Search(QuarantineFilter which) {
             if (which.from().isEmpty()
                     && which.subject().isEmpty()
                     && which.messageId().isEmpty()) {
@@ -107,7 +107,7 @@ public final class Recall {
         }
 
         /// Null if it is none.
-        private Match match(StoredMessage message, Filter which) {
+        private Match match(StoredMessage message, QuarantineFilter which) {
             try {
                 Headers header = message.header(store);
                 Heading heading = Heading.of(header);

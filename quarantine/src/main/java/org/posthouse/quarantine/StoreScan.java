@@ -27,7 +27,7 @@ public record StoreScan(
                 recipient, sinceSeconds, now.getEpochSecond(), signatures, Long.MAX_VALUE, 0, 0, 0, 0, false);
     }
 
-    Filter filter() {
-        return new Filter("", "", recipient, "", "", "", sinceSeconds);
+    QuarantineFilter filter() {
+        return new QuarantineFilter("", "", recipient, "", "", "", sinceSeconds);
     }
 }

@@ -24,7 +24,7 @@ record StoredMessage(Mailbox mailbox, MessageRow row) {
     /// Visits what has come since a time, in all mailboxes of some users, shared and public ones included.
     ///
     /// @param which only its recipient and time count
-    static void forEach(MailStore store, Site site, Filter which, Consumer<StoredMessage> visitor) {
+    static void forEach(MailStore store, Site site, QuarantineFilter which, Consumer<StoredMessage> visitor) {
         Stream.concat(site.users().stream(), Stream.of(Mailbox.SHARED, Mailbox.PUBLIC))
                 .filter(user -> (which.concerns(user) || user.equals(Mailbox.PUBLIC))
                         && store.usage(user).messages() > 0)
@@ -79,7 +79,9 @@ record StoredMessage(Mailbox mailbox, MessageRow row) {
     /// That of the envelope, as delivery has noted it; for a message that a client stored, its author.
     static String sender(Headers header) {
         String path = header.first("Return-Path");
-        return path == null ? Heading.of(header).from() : Heading.shortened(Filter.bare(FieldText.readable(path)));
+        return path == null
+                ? Heading.of(header).from()
+                : Heading.shortened(QuarantineFilter.bare(FieldText.readable(path)));
     }
 
     Held.Recipient asRecipient() {

@@ -38,7 +38,7 @@ import org.posthouse.scan.Body;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.Opinion;
 import org.posthouse.scan.Purpose;
-import org.posthouse.scan.Report;
+import org.posthouse.scan.ScanReport;
 import org.posthouse.scan.Verdict;
 
 /// A real store, whose owner can be lost after any entry, with three users and an engine that knows one word.
@@ -165,8 +165,8 @@ abstract class QuarantineFixture implements Site, VirusScanner {
                 new Action.Stamp(now.getEpochSecond(), 60)));
     }
 
-    static Filter about(String subject, String recipient) {
-        return new Filter("", "", recipient, subject, "", "", 0);
+    static QuarantineFilter about(String subject, String recipient) {
+        return new QuarantineFilter("", "", recipient, subject, "", "", 0);
     }
 
     List<StoredMessage> mail(String user) {
@@ -245,9 +245,9 @@ abstract class QuarantineFixture implements Site, VirusScanner {
         String subject = Heading.of(Headers.of(bytes)).subject();
         scanned.add(subject);
         duringScan.run();
-        Report report = subject.equals(virus) ? Report.found(Finding.Kind.VIRUS, virus) : Report.CLEAN;
+        ScanReport report = subject.equals(virus) ? ScanReport.found(Finding.Kind.VIRUS, virus) : ScanReport.CLEAN;
         return new Verdict(
-                org.posthouse.scan.Action.REFUSE,
+                org.posthouse.scan.ScanAction.REFUSE,
                 "",
                 List.of(),
                 List.of(new Opinion("clam", Purpose.VIRUS, virus, report)),

@@ -14,7 +14,7 @@ import org.posthouse.mailstore.Attributes;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.Opinion;
 import org.posthouse.scan.Purpose;
-import org.posthouse.scan.Report;
+import org.posthouse.scan.ScanReport;
 
 class QuarantineTest extends QuarantineFixture {
     @Test
@@ -27,15 +27,15 @@ class QuarantineTest extends QuarantineFixture {
                             incident(subject, "spam", "", ANN, "far@away.example"),
                             "x".repeat(300_000),
                             Action.Likeness.NONE));
-            assertThat(control.list(Filter.ALL, false, 9))
+            assertThat(control.list(QuarantineFilter.ALL, false, 9))
                     .extracting(Listed::subject)
                     .containsExactly(subject);
             twice(entries, () -> control.release(about(subject, ""), "", false, "me"));
         }
         hold(incident("offer 2", "spam", "", ANN), "x".repeat(300_000), Action.Likeness.NONE);
-        assertThat(control.list(Filter.ALL, false, 9)).isEmpty();
+        assertThat(control.list(QuarantineFilter.ALL, false, 9)).isEmpty();
         assertThat(subjects(ANN)).containsExactly("offer 0", "offer 1", "offer 2");
-        assertThat(control.incidents(Filter.ALL, 9)).hasSize(3);
+        assertThat(control.incidents(QuarantineFilter.ALL, 9)).hasSize(3);
         assertThat(store.queued(0, 9))
                 .hasSize(3)
                 .allMatch(each -> each.length() > 300_000 && each.attributes().has(Attributes.SCANNED));
@@ -46,7 +46,7 @@ class QuarantineTest extends QuarantineFixture {
         Action.Likeness same = new Action.Likeness(List.of(new UUID(1, 1)), List.of(), 60_000);
         hold(incident("first", "spam", "", ANN), "text", same);
         hold(incident("second", "virus", "", ANN, BOB), "text", same);
-        assertThat(control.list(Filter.ALL, true, 9)).singleElement().satisfies(held -> {
+        assertThat(control.list(QuarantineFilter.ALL, true, 9)).singleElement().satisfies(held -> {
             assertThat(held.recipients()).containsExactly(ANN, BOB);
             assertThat(held.kind()).isEqualTo("virus");
         });
@@ -55,8 +55,8 @@ class QuarantineTest extends QuarantineFixture {
     @Test
     void releasesAndDeletesByRecipient() {
         hold("worm", "virus", ANN, BOB);
-        Filter worm = about("WORM", "");
-        assertThatThrownBy(() -> control.delete(Filter.ALL, "me")).hasMessageContaining("say which");
+        QuarantineFilter worm = about("WORM", "");
+        assertThatThrownBy(() -> control.delete(QuarantineFilter.ALL, "me")).hasMessageContaining("say which");
         assertThatThrownBy(() -> control.release(worm, "nobody@example.org", true, "me"))
                 .hasMessageContaining("nobody gets");
         assertThat(control.release(worm, "", false, "me")).isEqualTo(new QuarantineControl.Changed(0, 0, 1));
@@ -65,8 +65,8 @@ class QuarantineTest extends QuarantineFixture {
         control.release(worm, "", true, "me");
         assertThat(users()).map(this::subjects).containsExactly(List.of("worm"), List.of(), List.of("worm"));
         control.delete(worm, "me");
-        assertThat(control.report(Filter.ALL).messages()).isZero();
-        assertThat(control.report(Filter.ALL).incidents()).hasToString("{virus={quarantined=1}}");
+        assertThat(control.report(QuarantineFilter.ALL).messages()).isZero();
+        assertThat(control.report(QuarantineFilter.ALL).incidents()).hasToString("{virus={quarantined=1}}");
     }
 
     @Test
@@ -90,7 +90,7 @@ class QuarantineTest extends QuarantineFixture {
     @Test
     void verdictsReachTheNextOwnerInBatches() {
         List<Opinion> said =
-                List.of(new Opinion("clam", Purpose.VIRUS, "27", Report.found(Finding.Kind.VIRUS, "Worm")));
+                List.of(new Opinion("clam", Purpose.VIRUS, "27", ScanReport.found(Finding.Kind.VIRUS, "Worm")));
         entriesLeft.set(2);
         IntStream.range(0, 600).forEach(each -> quarantine.verdicts().keep("hash" + each, said));
         chore("verdicts");

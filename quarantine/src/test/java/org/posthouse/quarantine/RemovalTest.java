@@ -30,11 +30,11 @@ class RemovalTest extends QuarantineFixture {
         deliver("=?utf-8?q?Geh=C3=A4lter?= 2026", flags, ANN, BOB);
         long date = now.getEpochSecond();
         now = now.plusSeconds(100);
-        Filter which = new Filter("", "@Bücher.example.", "", "GEHÄLTER", "", "", date - 60);
+        QuarantineFilter which = new QuarantineFilter("", "@Bücher.example.", "", "GEHÄLTER", "", "", date - 60);
         assertThatThrownBy(() -> control.recall().take(ID, about(" ", ANN), "me"))
                 .hasMessageContaining("needs a subject");
         assertThat(control.recall()
-                        .preview(new Filter("", EVE, "", "", "", "", date + 1))
+                        .preview(new QuarantineFilter("", EVE, "", "", "", "", date + 1))
                         .copies())
                 .isEmpty();
         for (int entries = 0; entries <= 7; entries++) {
@@ -43,7 +43,7 @@ class RemovalTest extends QuarantineFixture {
                     .allMatch(copy -> copy.read() && copy.seconds() == date);
             twice(entries, () -> control.recall().take(ID, which, "me"));
             assertThat(subjects("")).containsExactly("other");
-            twice(entries, () -> control.release(Filter.ofId(ID), "", true, "me"));
+            twice(entries, () -> control.release(QuarantineFilter.ofId(ID), "", true, "me"));
             assertThat(mail(BOB)).map(each -> each.row().flags()).containsExactly(flags);
         }
     }
@@ -60,7 +60,7 @@ class RemovalTest extends QuarantineFixture {
                 .map(Recall.Copy::mailbox)
                 .containsExactly("Kept");
         quarantine.execute(new Action.Delete(BOB, "Kept"));
-        control.release(Filter.ofId(ID), "", true, "me");
+        control.release(QuarantineFilter.ofId(ID), "", true, "me");
         assertThat(subjects(BOB)).containsExactly("oops");
     }
 
@@ -141,7 +141,8 @@ class RemovalTest extends QuarantineFixture {
         quarantine.execute(new Action.Delete(Mailbox.PUBLIC, "Leads/Awaiting approval"));
         quarantine.execute(new Action.Delete(Mailbox.PUBLIC, "Leads"));
         leads(1);
-        assertThat(control.release(Filter.ofId(ID), "", true, "me").copies()).isEqualTo(1);
+        assertThat(control.release(QuarantineFilter.ofId(ID), "", true, "me").copies())
+                .isEqualTo(1);
         assertThat(mail("")).map(each -> each.mailbox().name()).containsExactlyInAnyOrder("Leads", "Other");
     }
 

@@ -30,7 +30,8 @@ import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ratis' state machine on one side, a [Replica] on the other. One object for each start of the group's Ratis server;
+/// Ratis' state machine on one side, a [ReplicatedState] on the other. One object for each start of the group's Ratis
+// server;
 /// the replica outlives a restart of it.
 ///
 /// What Ratis leaves to us:
@@ -72,10 +73,10 @@ final class GroupMachine extends BaseStateMachine {
 
     private final GroupName group;
     private final MemberId self;
-    private final Replica replica;
+    private final ReplicatedState replica;
     private final Snapshots snapshots;
     private final GroupListener listener;
-    private final Progress progress;
+    private final GroupProgress progress;
     private final Events events;
     /// Keeps `leaderReady` and `notLeader` in the order in which leadership came and went.
     private final ReentrantLock leadership = new ReentrantLock();
@@ -93,10 +94,10 @@ final class GroupMachine extends BaseStateMachine {
     GroupMachine(
             GroupName group,
             MemberId self,
-            Replica replica,
+            ReplicatedState replica,
             Snapshots snapshots,
             GroupListener listener,
-            Progress progress,
+            GroupProgress progress,
             Events events) {
         this.group = group;
         this.self = self;
@@ -154,7 +155,7 @@ final class GroupMachine extends BaseStateMachine {
     public void reinitialize() throws IOException {
         Snapshots.Whole whole = snapshots.newest().orElseThrow();
         applying.lock();
-        progress.enter(Progress.Stage.SNAPSHOT);
+        progress.enter(GroupProgress.Stage.SNAPSHOT);
         try {
             if (replica.applied().index() < whole.position().index()) {
                 replica.restore(whole.folder(), whole.position());
@@ -163,7 +164,7 @@ final class GroupMachine extends BaseStateMachine {
             failure = e;
             throw e;
         } finally {
-            progress.enter(Progress.Stage.WAITING);
+            progress.enter(GroupProgress.Stage.WAITING);
             applying.unlock();
         }
         setLastAppliedTermIndex(termIndex(replica.applied()));
@@ -214,7 +215,7 @@ final class GroupMachine extends BaseStateMachine {
         byte[] answer = null;
         if (!skipping && position.index() > replica.applied().index()) {
             applying.lock();
-            progress.enter(Progress.Stage.APPLYING);
+            progress.enter(GroupProgress.Stage.APPLYING);
             try {
                 answer = replica.apply(position, content);
             } catch (RuntimeException | Error e) {
@@ -223,7 +224,7 @@ final class GroupMachine extends BaseStateMachine {
                     throw e;
                 }
             } finally {
-                progress.enter(Progress.Stage.WAITING);
+                progress.enter(GroupProgress.Stage.WAITING);
                 applying.unlock();
             }
         }
@@ -375,16 +376,16 @@ final class GroupMachine extends BaseStateMachine {
     @Override
     public long takeSnapshot() {
         applying.lock();
-        progress.enter(Progress.Stage.SNAPSHOT);
+        progress.enter(GroupProgress.Stage.SNAPSHOT);
         try {
             Path folder = snapshots.making(checkpoints++);
-            List<Replica.CheckpointFile> files = replica.checkpoint(folder);
+            List<ReplicatedState.CheckpointFile> files = replica.checkpoint(folder);
             events.checkpointMade(folder, new Manifest(replica.applied(), files));
         } catch (IOException | RuntimeException e) {
             LOG.warn("{}: no checkpoint could be made; the log is kept", group, e);
             events.checkpointFailed(e);
         } finally {
-            progress.enter(Progress.Stage.WAITING);
+            progress.enter(GroupProgress.Stage.WAITING);
             applying.unlock();
         }
         return RaftLog.INVALID_LOG_INDEX;

@@ -54,9 +54,9 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     private final Settings settings;
     private final SharedRpc rpc;
     private final ScheduledExecutorService timer;
-    private final Replica replica;
+    private final ReplicatedState replica;
     private final GroupListener listener;
-    private final Progress progress = new Progress();
+    private final GroupProgress progress = new GroupProgress();
     private final LogWriter logWriter = new LogWriter();
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -80,7 +80,7 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
             Settings settings,
             SharedRpc rpc,
             ScheduledExecutorService timer,
-            Replica replica,
+            ReplicatedState replica,
             GroupListener listener) {
         this.group = group;
         this.folder = folder;
@@ -126,8 +126,8 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
         }
     }
 
-    private Opening opening() {
-        return new Opening(group, folder, snapshots, replica);
+    private GroupStartup opening() {
+        return new GroupStartup(group, folder, snapshots, replica);
     }
 
     private void start() throws IOException {
@@ -441,7 +441,7 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     }
 
     /// For the watchdog. Takes no lock.
-    Progress progress() {
+    GroupProgress progress() {
         return progress;
     }
 

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 /// A log with one member and no disk: every entry is committed and applied at once. For tests of state machines and of
 /// what stands on them, and for trying these out in a process.
 public final class LocalLog implements ReplicatedLog {
-    private final Replica replica;
+    private final ReplicatedState replica;
     private long term = 1;
     private long index;
     private boolean leading = true;
 
     /// Opens the replica and goes on behind what it has applied.
-    public LocalLog(Replica replica) {
+    public LocalLog(ReplicatedState replica) {
         this.replica = replica;
         try {
             this.index = Math.max(0, replica.open().index());

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 ///
 /// @param position up to which the snapshot has applied the log
 /// @param files what it consists of
-record Manifest(Position position, List<Replica.CheckpointFile> files) {
+record Manifest(Position position, List<ReplicatedState.CheckpointFile> files) {
     static final String NAME = "MANIFEST";
     private static final String FORMAT = "posthouse-snapshot 1";
 
@@ -30,7 +30,7 @@ record Manifest(Position position, List<Replica.CheckpointFile> files) {
                 .append(' ')
                 .append(position.index())
                 .append('\n');
-        for (Replica.CheckpointFile file : files) {
+        for (ReplicatedState.CheckpointFile file : files) {
             text.append("file ")
                     .append(file.length())
                     .append(' ')
@@ -55,10 +55,10 @@ record Manifest(Position position, List<Replica.CheckpointFile> files) {
             throw new IOException("a snapshot's manifest is of another version: " + lines[0]);
         }
         String[] position = lines[1].split(" ");
-        List<Replica.CheckpointFile> files = new ArrayList<>();
+        List<ReplicatedState.CheckpointFile> files = new ArrayList<>();
         for (int i = 2; i < lines.length; i++) {
             String[] words = lines[i].split(" ", 4);
-            files.add(new Replica.CheckpointFile(
+            files.add(new ReplicatedState.CheckpointFile(
                     checkedName(words[3]), Long.parseLong(words[1]), Integer.parseUnsignedInt(words[2], 16)));
         }
         return new Manifest(new Position(Long.parseLong(position[1]), Long.parseLong(position[2])), files);

@@ -57,7 +57,7 @@ final class Membership {
     private final RaftServer.Division division;
     private final Proposer proposer;
     private final Snapshots snapshots;
-    private final Limits limits;
+    private final RaftLimits limits;
     private final AtomicReference<Change> underWay = new AtomicReference<>();
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -72,7 +72,7 @@ final class Membership {
             RaftServer.Division division,
             Proposer proposer,
             Snapshots snapshots,
-            Limits limits) {
+            RaftLimits limits) {
         this.group = group;
         this.self = self;
         this.server = server;

@@ -40,8 +40,8 @@ final class Proposer {
     private final RaftGroupMemberId member;
     private final RaftClientAsynchronousProtocol ratis;
     private final DivisionInfo info;
-    private final Limits limits;
-    private final Progress progress;
+    private final RaftLimits limits;
+    private final GroupProgress progress;
     private final ScheduledExecutorService timer;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -53,8 +53,8 @@ final class Proposer {
     Proposer(
             GroupName group,
             RaftServer.Division division,
-            Limits limits,
-            Progress progress,
+            RaftLimits limits,
+            GroupProgress progress,
             ScheduledExecutorService timer) {
         this.group = group;
         this.member = division.getMemberId();

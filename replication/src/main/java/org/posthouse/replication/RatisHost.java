@@ -32,7 +32,7 @@ public final class RatisHost implements ReplicationHost {
     private final Settings settings;
     private final SharedRpc rpc;
     private final ScheduledExecutorService timer;
-    private final Watchdog watchdog;
+    private final LeaderWatchdog watchdog;
     private final SilenceWatch silence;
     private final Map<GroupName, HostedGroup> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
@@ -49,7 +49,7 @@ public final class RatisHost implements ReplicationHost {
                 TIDY_MILLIS,
                 TIDY_MILLIS,
                 TimeUnit.MILLISECONDS);
-        watchdog = Watchdog.start(groups::values, settings);
+        watchdog = LeaderWatchdog.start(groups::values, settings);
         silence = SilenceWatch.start(groups::values, settings.limits());
     }
 
@@ -79,7 +79,7 @@ public final class RatisHost implements ReplicationHost {
     }
 
     @Override
-    public GroupMember form(GroupName group, List<Member> members, Replica replica, GroupListener listener)
+    public GroupMember form(GroupName group, List<Member> members, ReplicatedState replica, GroupListener listener)
             throws IOException {
         MemberId self = members.stream()
                 .map(Member::id)
@@ -91,18 +91,23 @@ public final class RatisHost implements ReplicationHost {
     }
 
     @Override
-    public GroupMember join(GroupName group, MemberId self, Replica replica, GroupListener listener)
+    public GroupMember join(GroupName group, MemberId self, ReplicatedState replica, GroupListener listener)
             throws IOException {
         return begin(group, new GroupFolder.Identity(self, List.of()), replica, listener);
     }
 
-    private GroupMember begin(GroupName group, GroupFolder.Identity identity, Replica replica, GroupListener listener)
+    private GroupMember begin(
+            GroupName group, GroupFolder.Identity identity, ReplicatedState replica, GroupListener listener)
             throws IOException {
         return begin(group, folder(group), identity, replica, listener);
     }
 
     private GroupMember begin(
-            GroupName group, GroupFolder folder, GroupFolder.Identity identity, Replica replica, GroupListener listener)
+            GroupName group,
+            GroupFolder folder,
+            GroupFolder.Identity identity,
+            ReplicatedState replica,
+            GroupListener listener)
             throws IOException {
         if (folder.state() == GroupFolder.State.MADE) {
             throw new IOException("group " + group + " has a folder here already: " + folder.path());
@@ -128,7 +133,7 @@ public final class RatisHost implements ReplicationHost {
     }
 
     @Override
-    public GroupMember reopen(GroupName group, Replica replica, GroupListener listener) throws IOException {
+    public GroupMember reopen(GroupName group, ReplicatedState replica, GroupListener listener) throws IOException {
         GroupFolder folder = folder(group);
         if (folder.state() == GroupFolder.State.ABSENT) {
             throw new IOException("group " + group + " has no folder here: " + folder.path());
@@ -149,7 +154,7 @@ public final class RatisHost implements ReplicationHost {
     }
 
     /// @throws LogInspector.Damaged if the folder cannot be used
-    private GroupMember reopen(GroupName group, GroupFolder folder, Replica replica, GroupListener listener)
+    private GroupMember reopen(GroupName group, GroupFolder folder, ReplicatedState replica, GroupListener listener)
             throws IOException {
         GroupFolder.Identity identity = folder.identity();
         HostedGroup hosted = claim(group, folder, identity, replica, listener);
@@ -170,7 +175,7 @@ public final class RatisHost implements ReplicationHost {
     }
 
     @Override
-    public GroupMember openAlone(GroupName group, Path path, UUID id, Replica replica, GroupListener listener)
+    public GroupMember openAlone(GroupName group, Path path, UUID id, ReplicatedState replica, GroupListener listener)
             throws IOException {
         GroupFolder folder = new GroupFolder(path, RaftGroupId.valueOf(id));
         if (folder.state() == GroupFolder.State.ABSENT) {
@@ -185,7 +190,11 @@ public final class RatisHost implements ReplicationHost {
     }
 
     private HostedGroup claim(
-            GroupName group, GroupFolder folder, GroupFolder.Identity identity, Replica replica, GroupListener listener)
+            GroupName group,
+            GroupFolder folder,
+            GroupFolder.Identity identity,
+            ReplicatedState replica,
+            GroupListener listener)
             throws IOException {
         HostedGroup hosted = new HostedGroup(group, folder, identity, settings, rpc, timer, replica, listener);
         HostedGroup owner = groups.compute(group, (_, now) -> now == null || now.isClosed() ? hosted : now);
@@ -251,7 +260,7 @@ public final class RatisHost implements ReplicationHost {
     }
 
     /// The manifest of the newest whole snapshot here, for another member. The snapshot, and the log behind it, are
-    /// kept while that member asks for files, and for [Limits.Snapshotting#sendHold] after.
+    /// kept while that member asks for files, and for [RaftLimits.Snapshotting#sendHold] after.
     ///
     /// @throws IOException if the group is not open here or has no snapshot; a witness never has one
     public byte[] snapshotManifest(GroupName group) throws IOException {
@@ -279,7 +288,7 @@ public final class RatisHost implements ReplicationHost {
     ///
     /// @throws IOException if it did not come to its end; the host is as good as before, but cold
     public void warmUp() throws IOException {
-        WarmUp.run(settings);
+        RaftWarmUp.run(settings);
     }
 
     @Override

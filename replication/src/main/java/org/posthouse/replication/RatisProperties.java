@@ -22,7 +22,7 @@ final class RatisProperties {
     /// Settings of one group's server.
     ///
     /// @param root the folder in which Ratis finds or makes the group's own
-    static RaftProperties ofGroup(Limits limits, Path root) {
+    static RaftProperties ofGroup(RaftLimits limits, Path root) {
         RaftProperties properties = ofEndpoint(limits, "", 0);
         properties.set("raft.rpc.type", SharedRpc.Type.class.getName());
         RaftServerConfigKeys.setStorageDir(properties, List.of(root.toFile()));
@@ -60,7 +60,7 @@ final class RatisProperties {
 
     /// To be called when the server asks for the group's state machine, which is after it has read its own settings
     /// and before the group reads its.
-    static void beforeGroup(RaftProperties properties, Limits limits) {
+    static void beforeGroup(RaftProperties properties, RaftLimits limits) {
         // A follower whose own timer came late by this much was not run, so it cannot tell that its leader was silent:
         // it waits once more. Ratis' own 300 ms is as long as the timeout: a starved machine would elect for nothing.
         RaftServerConfigKeys.setSleepDeviationThreshold(
@@ -70,7 +70,7 @@ final class RatisProperties {
     }
 
     /// Settings of the gRPC endpoint that all groups of the process share.
-    static RaftProperties ofEndpoint(Limits limits, String host, int port) {
+    static RaftProperties ofEndpoint(RaftLimits limits, String host, int port) {
         RaftProperties properties = new RaftProperties();
         GrpcConfigKeys.Server.setHost(properties, host);
         GrpcConfigKeys.Server.setPort(properties, port);
@@ -81,7 +81,7 @@ final class RatisProperties {
         return properties;
     }
 
-    private static void timing(RaftProperties properties, Limits limits) {
+    private static void timing(RaftProperties properties, RaftLimits limits) {
         TimeDuration min = millis(limits.electionMin());
         TimeDuration max = millis(limits.electionMax());
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, min);
@@ -97,7 +97,7 @@ final class RatisProperties {
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     }
 
-    private static void log(RaftProperties properties, Limits limits) {
+    private static void log(RaftProperties properties, RaftLimits limits) {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.valueOf(0, TimeUnit.MILLISECONDS));
         // A follower that has much to catch up with gets it in pieces that it answers soon: an answer later than Ratis'
         // request timeout (3 s) counts as an error, and after 30 of those a leader pauses for 5 s, heartbeats too.

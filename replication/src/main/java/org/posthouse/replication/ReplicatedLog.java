@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 /// Both complete exceptionally with a [ReplicationException]; neither blocks.
 public interface ReplicatedLog {
 
-    /// Appends an entry. Completes, with what [Replica#apply] returned here, once a majority has the entry on
+    /// Appends an entry. Completes, with what [ReplicatedState#apply] returned here, once a majority has the entry on
     /// stable storage and this process has applied it. When it fails with kind `UNKNOWN`, the entry may still
     /// be committed later; with every other kind it never will be.
     ///

@@ -12,7 +12,8 @@ public interface ReplicationHost extends AutoCloseable {
     /// Forms a new group: every initial member calls this once, with the same members, on an empty folder.
     ///
     /// @throws IOException if the folder is not empty or cannot be written
-    GroupMember form(GroupName group, List<Member> members, Replica replica, GroupListener listener) throws IOException;
+    GroupMember form(GroupName group, List<Member> members, ReplicatedState replica, GroupListener listener)
+            throws IOException;
 
     /// Opens a membership that is in its folder already: after a start, a crash included. A torn tail of the log
     /// that nothing valid follows is cut; other damage quarantines this one group: the folder is renamed and the
@@ -20,18 +21,19 @@ public interface ReplicationHost extends AutoCloseable {
     ///
     /// @throws QuarantineException if the group's folder is damaged
     /// @throws IOException if the folder is empty or cannot be read
-    GroupMember reopen(GroupName group, Replica replica, GroupListener listener) throws IOException;
+    GroupMember reopen(GroupName group, ReplicatedState replica, GroupListener listener) throws IOException;
 
     /// Joins a running group with an empty folder: votes in nothing and knows no members until the group's leader
     /// adds it by [GroupMember#change], then is filled by log or snapshot.
-    GroupMember join(GroupName group, MemberId self, Replica replica, GroupListener listener) throws IOException;
+    GroupMember join(GroupName group, MemberId self, ReplicatedState replica, GroupListener listener)
+            throws IOException;
 
     /// Opens a group of one member that lies in a folder of its own, wherever that is: forms it if nothing is there.
     ///
     /// @param folder of the group; its parent exists
     /// @param id what the group is named after on disk: the same for as long as the folder lives
     /// @throws IOException if the folder is damaged, which changes nothing, or cannot be used
-    GroupMember openAlone(GroupName group, Path folder, UUID id, Replica replica, GroupListener listener)
+    GroupMember openAlone(GroupName group, Path folder, UUID id, ReplicatedState replica, GroupListener listener)
             throws IOException;
 
     /// Whether this process has a folder for the group.

@@ -28,7 +28,7 @@ public record Settings(
         Optional<Tls> tls,
         SnapshotSource snapshots,
         GrayOwner grayOwner,
-        Limits limits) {
+        RaftLimits limits) {
 
     /// Mutual TLS between nodes. Both sides check the other's certificate chain against the authority and then ask
     /// `refusal`; names and addresses in the certificate are not compared with the address dialled, because a node
@@ -49,7 +49,7 @@ public record Settings(
         /// The group's leader here makes no progress; the host makes it step down now.
         void gray(GroupName group, String reason);
 
-        /// It still leads after [Limits.Gray#haltAfter]. Nobody outside can depose it: end the process.
+        /// It still leads after [RaftLimits.Gray#haltAfter]. Nobody outside can depose it: end the process.
         void halt(GroupName group, String reason);
     }
 }

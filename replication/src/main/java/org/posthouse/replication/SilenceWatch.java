@@ -24,7 +24,7 @@ final class SilenceWatch {
     private final Thread thread;
     private volatile boolean stopped;
 
-    private SilenceWatch(Supplier<Iterable<HostedGroup>> groups, Limits limits) {
+    private SilenceWatch(Supplier<Iterable<HostedGroup>> groups, RaftLimits limits) {
         this.groups = groups;
         this.silence =
                 new Silence(limits.silence().toMillis(), limits.electionMin().toMillis() / 6, System.nanoTime());
@@ -32,7 +32,7 @@ final class SilenceWatch {
         thread = Thread.ofPlatform().daemon().name("silence-watch").unstarted(this::run);
     }
 
-    static SilenceWatch start(Supplier<Iterable<HostedGroup>> groups, Limits limits) {
+    static SilenceWatch start(Supplier<Iterable<HostedGroup>> groups, RaftLimits limits) {
         SilenceWatch watch = new SilenceWatch(groups, limits);
         watch.thread.start();
         return watch;

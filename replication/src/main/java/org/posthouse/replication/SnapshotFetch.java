@@ -71,8 +71,8 @@ final class SnapshotFetch {
         LOG.info("{}: fetching the snapshot at {} from {}", group, manifest.position(), from);
         Path incoming = Files.createDirectories(snapshots.incoming());
         dropOthers(incoming, manifest);
-        Map<Replica.CheckpointFile, Path> ours = ours();
-        for (Replica.CheckpointFile file : manifest.files()) {
+        Map<ReplicatedState.CheckpointFile, Path> ours = ours();
+        for (ReplicatedState.CheckpointFile file : manifest.files()) {
             obtain(incoming, manifest.position().index(), file, ours);
         }
         Snapshots.Whole whole = snapshots.complete(incoming, manifest);
@@ -86,11 +86,11 @@ final class SnapshotFetch {
     }
 
     /// Files of our own newest snapshot.
-    private Map<Replica.CheckpointFile, Path> ours() throws IOException {
-        Map<Replica.CheckpointFile, Path> files = new HashMap<>();
+    private Map<ReplicatedState.CheckpointFile, Path> ours() throws IOException {
+        Map<ReplicatedState.CheckpointFile, Path> files = new HashMap<>();
         if (snapshots.newest().isPresent()) {
             Path folder = snapshots.newest().get().folder();
-            for (Replica.CheckpointFile file : Manifest.read(folder).files()) {
+            for (ReplicatedState.CheckpointFile file : Manifest.read(folder).files()) {
                 files.put(file, folder.resolve(file.name()));
             }
         }
@@ -100,7 +100,7 @@ final class SnapshotFetch {
     /// Removes what an earlier transfer left that this one does not need.
     private static void dropOthers(Path incoming, Manifest manifest) throws IOException {
         Set<Path> needed = new HashSet<>();
-        for (Replica.CheckpointFile file : manifest.files()) {
+        for (ReplicatedState.CheckpointFile file : manifest.files()) {
             needed.add(incoming.resolve(file.name()));
             needed.add(part(incoming, file));
         }
@@ -115,11 +115,15 @@ final class SnapshotFetch {
         }
     }
 
-    private static Path part(Path incoming, Replica.CheckpointFile file) {
+    private static Path part(Path incoming, ReplicatedState.CheckpointFile file) {
         return incoming.resolve(file.name() + "." + Integer.toHexString(file.crc32c()) + ".part");
     }
 
-    private void obtain(Path incoming, long index, Replica.CheckpointFile file, Map<Replica.CheckpointFile, Path> ours)
+    private void obtain(
+            Path incoming,
+            long index,
+            ReplicatedState.CheckpointFile file,
+            Map<ReplicatedState.CheckpointFile, Path> ours)
             throws IOException {
         Path target = incoming.resolve(file.name());
         Files.createDirectories(target.getParent());
@@ -146,7 +150,7 @@ final class SnapshotFetch {
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private void fetch(Path part, long index, Replica.CheckpointFile file) throws IOException {
+    private void fetch(Path part, long index, ReplicatedState.CheckpointFile file) throws IOException {
         try (FileChannel out =
                 FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.READ)) {
             if (out.size() > file.length()) {
@@ -189,7 +193,7 @@ final class SnapshotFetch {
         }
     }
 
-    private static boolean matches(Path path, Replica.CheckpointFile file) throws IOException {
+    private static boolean matches(Path path, ReplicatedState.CheckpointFile file) throws IOException {
         return Files.size(path) == file.length() && crc32c(path) == file.crc32c();
     }
 

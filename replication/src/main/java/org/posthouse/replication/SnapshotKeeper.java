@@ -30,9 +30,9 @@ final class SnapshotKeeper implements Keeper {
     private final GroupName group;
     private final GroupFolder folder;
     private final Snapshots snapshots;
-    private final Replica replica;
+    private final ReplicatedState replica;
     private final SnapshotSource source;
-    private final Limits limits;
+    private final RaftLimits limits;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final AtomicReference<CompletableFuture<Position>> making = new AtomicReference<>();
@@ -51,9 +51,9 @@ final class SnapshotKeeper implements Keeper {
             GroupName group,
             GroupFolder folder,
             Snapshots snapshots,
-            Replica replica,
+            ReplicatedState replica,
             SnapshotSource source,
-            Limits limits) {
+            RaftLimits limits) {
         this.group = group;
         this.folder = folder;
         this.snapshots = snapshots;

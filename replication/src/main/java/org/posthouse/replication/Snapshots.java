@@ -112,7 +112,7 @@ final class Snapshots {
     ///
     /// @return the snapshot; or the newest, if that is newer already
     Whole complete(Path made, Manifest manifest) throws IOException {
-        for (Replica.CheckpointFile file : manifest.files()) {
+        for (ReplicatedState.CheckpointFile file : manifest.files()) {
             Path path = made.resolve(Manifest.checkedName(file.name()));
             if (Files.size(path) != file.length()) {
                 throw new IOException(path + " has " + Files.size(path) + " bytes, not " + file.length());

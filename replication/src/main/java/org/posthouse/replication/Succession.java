@@ -37,7 +37,7 @@ final class Succession {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final Membership membership;
-    private final Limits limits;
+    private final RaftLimits limits;
     private final AtomicBoolean asking = new AtomicBoolean();
 
     Succession(
@@ -46,7 +46,7 @@ final class Succession {
             RaftServer server,
             RaftServer.Division division,
             Membership membership,
-            Limits limits) {
+            RaftLimits limits) {
         this.group = group;
         this.self = self;
         this.server = server;

@@ -34,9 +34,9 @@ final class WitnessKeeper implements Keeper {
     private final GroupName group;
     private final GroupFolder folder;
     private final Snapshots marks;
-    private final Replica replica;
+    private final ReplicatedState replica;
     private final SnapshotSource source;
-    private final Limits limits;
+    private final RaftLimits limits;
     private final AtomicReference<CompletableFuture<TermIndex>> fetching = new AtomicReference<>();
     private final AtomicLong marksMade = new AtomicLong();
     private volatile RaftServer.Division division;
@@ -49,9 +49,9 @@ final class WitnessKeeper implements Keeper {
             GroupName group,
             GroupFolder folder,
             Snapshots marks,
-            Replica replica,
+            ReplicatedState replica,
             SnapshotSource source,
-            Limits limits) {
+            RaftLimits limits) {
         this.group = group;
         this.folder = folder;
         this.marks = marks;

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// A witness' replica of a group: none. The member votes and keeps the log; what the entries say is nothing to it. It
 /// holds only the position up to which the log was passed, and begins anew behind the log's beginning at each start.
-public final class WitnessReplica implements Replica {
+public final class WitnessReplica implements ReplicatedState {
     private static final byte[] NO_ANSWER = {};
 
     private volatile Position applied = Position.START;

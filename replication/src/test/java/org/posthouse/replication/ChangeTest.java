@@ -35,7 +35,7 @@ class ChangeTest {
     @TempDir
     Path folder;
 
-    private static TestCluster two(Path folder, Limits limits) throws IOException {
+    private static TestCluster two(Path folder, RaftLimits limits) throws IOException {
         TestCluster cluster = new TestCluster(folder);
         cluster.limits = limits;
         return cluster.formed(2);

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// survives is what a checkpoint or [#close] wrote to its folder.
 ///
 /// `apply` answers `<count>:<text>`. The text `throw` makes it throw, `block` makes it wait for [#unblock].
-final class Ledger implements Replica {
+final class Ledger implements ReplicatedState {
     private static final String STATE = "state";
 
     private final Path folder;

@@ -51,7 +51,7 @@ public final class Measure {
 
     private static TestCluster cluster(Path folder) {
         TestCluster cluster = new TestCluster(folder);
-        cluster.limits = Limits.DEFAULTS;
+        cluster.limits = RaftLimits.DEFAULTS;
         return cluster;
     }
 

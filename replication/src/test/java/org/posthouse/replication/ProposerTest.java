@@ -40,7 +40,11 @@ class ProposerTest {
                 RaftClientAsynchronousProtocol.class);
         try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
             Proposer proposer = new Proposer(
-                    new GroupName("vs1"), (RaftServer.Division) division, Limits.DEFAULTS, new Progress(), timer);
+                    new GroupName("vs1"),
+                    (RaftServer.Division) division,
+                    RaftLimits.DEFAULTS,
+                    new GroupProgress(),
+                    timer);
             CompletableFuture<Thread> woken = proposer.confirmLeadership().thenApply(_ -> Thread.currentThread());
             reply.complete(RaftClientReply.newBuilder()
                     .setClientId(ClientId.randomId())

@@ -26,7 +26,8 @@ class RecoveryTest {
     private static final UUID NEW = UUID.randomUUID();
 
     /// A cold process on a busy machine keeps its first leader.
-    private static final Limits PATIENT = Limits.DEFAULTS.withElection(Duration.ofSeconds(2), Duration.ofSeconds(4));
+    private static final RaftLimits PATIENT =
+            RaftLimits.DEFAULTS.withElection(Duration.ofSeconds(2), Duration.ofSeconds(4));
 
     @TempDir
     Path folder;
@@ -171,7 +172,8 @@ class RecoveryTest {
     void aLogThatWasPurgedBehindASnapshotIsTakenOver() throws Exception {
         try (TestCluster cluster = new TestCluster(folder)) {
             cluster.limits = PATIENT.withSnapshots(
-                    new Limits.Snapshotting(100, 1 << 30, Wait.PATIENCE.multipliedBy(100), 0, Wait.PATIENCE, 100 << 20),
+                    new RaftLimits.Snapshotting(
+                            100, 1 << 30, Wait.PATIENCE.multipliedBy(100), 0, Wait.PATIENCE, 100 << 20),
                     16 << 10);
             cluster.formed(3);
             Node leader = cluster.leader();

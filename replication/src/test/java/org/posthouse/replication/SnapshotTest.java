@@ -23,14 +23,14 @@ import org.posthouse.testkit.Wait;
 /// Snapshots are made, the log goes behind them, and a member that needs one gets it.
 class SnapshotTest {
     /// Small log files of which little is kept, so that the log begins late soon.
-    private static final Limits SMALL = TestCluster.CALM.withSnapshots(
-            new Limits.Snapshotting(1_000_000, 1 << 30, Duration.ofHours(1), 0, Duration.ofMillis(200), 1 << 30),
+    private static final RaftLimits SMALL = TestCluster.CALM.withSnapshots(
+            new RaftLimits.Snapshotting(1_000_000, 1 << 30, Duration.ofHours(1), 0, Duration.ofMillis(200), 1 << 30),
             16 << 10);
 
     @TempDir
     Path folder;
 
-    private TestCluster cluster(Limits limits) {
+    private TestCluster cluster(RaftLimits limits) {
         TestCluster cluster = new TestCluster(folder);
         cluster.limits = limits;
         return cluster;
@@ -69,8 +69,8 @@ class SnapshotTest {
 
     @Test
     void aSnapshotIsMadeByItselfWhenDue() throws Exception {
-        Limits limits = TestCluster.LIMITS.withSnapshots(
-                new Limits.Snapshotting(300, 1 << 30, Duration.ofHours(1), 0, Duration.ofSeconds(1), 1 << 30),
+        RaftLimits limits = TestCluster.LIMITS.withSnapshots(
+                new RaftLimits.Snapshotting(300, 1 << 30, Duration.ofHours(1), 0, Duration.ofSeconds(1), 1 << 30),
                 16 << 10);
         try (TestCluster cluster = cluster(limits).formed(1)) {
             Node node = cluster.leader();
@@ -203,8 +203,8 @@ class SnapshotTest {
 
     @Test
     void whatIsBeingSentIsKeptAndSoIsTheLogBehindIt() throws Exception {
-        Limits limits = TestCluster.LIMITS.withSnapshots(
-                new Limits.Snapshotting(1_000_000, 1 << 30, Duration.ofHours(1), 0, Duration.ofMinutes(1), 1 << 30),
+        RaftLimits limits = TestCluster.LIMITS.withSnapshots(
+                new RaftLimits.Snapshotting(1_000_000, 1 << 30, Duration.ofHours(1), 0, Duration.ofMinutes(1), 1 << 30),
                 16 << 10);
         try (TestCluster cluster = cluster(limits).formed(1)) {
             Node node = cluster.leader();

@@ -101,7 +101,7 @@ final class TestCluster implements AutoCloseable {
             events = new Events();
         }
 
-        private Replica replica() {
+        private ReplicatedState replica() {
             return witness ? new WitnessReplica() : ledger;
         }
 
@@ -182,11 +182,11 @@ final class TestCluster implements AutoCloseable {
     final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Map<String, Integer> ports = new LinkedHashMap<>();
     /// Patient elections: the tests run beside others, and are not about time.
-    static final Limits LIMITS = Limits.DEFAULTS.withElection(Duration.ofMillis(600), Duration.ofMillis(1200));
+    static final RaftLimits LIMITS = RaftLimits.DEFAULTS.withElection(Duration.ofMillis(600), Duration.ofMillis(1200));
     /// For tests that a change of leaders in the middle, on a busy machine, would spoil.
-    static final Limits CALM = LIMITS.withElection(Duration.ofMillis(1_500), Duration.ofMillis(2_500));
+    static final RaftLimits CALM = LIMITS.withElection(Duration.ofMillis(1_500), Duration.ofMillis(2_500));
 
-    Limits limits = LIMITS;
+    RaftLimits limits = LIMITS;
     Map<String, Optional<Settings.Tls>> tls = new LinkedHashMap<>();
     Settings.GrayOwner gray = new Settings.GrayOwner() {
         @Override

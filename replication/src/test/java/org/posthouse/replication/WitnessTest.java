@@ -21,8 +21,8 @@ import org.posthouse.testkit.Wait;
 /// Two replicas and a witness, which votes and keeps a log.
 class WitnessTest {
     /// Small log files, and little that a snapshot needs before it is due by itself: never, in these tests.
-    private static final Limits SMALL = TestCluster.CALM.withSnapshots(
-            new Limits.Snapshotting(1_000_000, 1 << 30, Duration.ofHours(1), 0, Duration.ofMillis(200), 1 << 30),
+    private static final RaftLimits SMALL = TestCluster.CALM.withSnapshots(
+            new RaftLimits.Snapshotting(1_000_000, 1 << 30, Duration.ofHours(1), 0, Duration.ofMillis(200), 1 << 30),
             16 << 10);
 
     @TempDir
@@ -33,7 +33,7 @@ class WitnessTest {
     private Node heir;
     private Node witness;
 
-    private TestCluster begin(Limits limits) throws Exception {
+    private TestCluster begin(RaftLimits limits) throws Exception {
         cluster = new TestCluster(folder);
         cluster.limits = limits;
         cluster.formedWithWitness();
@@ -126,8 +126,8 @@ class WitnessTest {
 
     @Test
     void itGivesNoSnapshotAndWhoNeedsOneWaitsForTheOtherReplica() throws Exception {
-        Limits limits = TestCluster.LIMITS.withSnapshots(
-                new Limits.Snapshotting(20, 1 << 30, Duration.ofHours(1), 0, Duration.ofMillis(200), 1 << 30),
+        RaftLimits limits = TestCluster.LIMITS.withSnapshots(
+                new RaftLimits.Snapshotting(20, 1 << 30, Duration.ofHours(1), 0, Duration.ofMillis(200), 1 << 30),
                 16 << 10);
         try (TestCluster _ = begin(limits)) {
             SnapshotTest.fill(owner, 0, 100);

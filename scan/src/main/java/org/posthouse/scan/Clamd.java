@@ -22,8 +22,8 @@ record Clamd(String address) implements Engine {
     private static final DateTimeFormatter BUILT = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US);
 
     @Override
-    public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
-        Connection connection = new Connection(address, deadline);
+    public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
+        EngineConnection connection = new EngineConnection(address, deadline);
         boolean sent = connection.send(out -> {
             DataOutputStream chunks = new DataOutputStream(out);
             chunks.writeBytes("zINSTREAM\0");
@@ -35,36 +35,36 @@ record Clamd(String address) implements Engine {
         });
         String answer = answer(connection);
         if (sent && answer.equals("stream: OK")) {
-            return Report.CLEAN;
+            return ScanReport.CLEAN;
         }
         Matcher found = FOUND.matcher(answer);
         if (found.matches()) {
             return named(found.group(1));
         }
         if (answer.startsWith("INSTREAM size limit exceeded")) {
-            return Report.unscanned(WorstCase.TOO_LARGE, "over StreamMaxLength");
+            return ScanReport.unscanned(WorstCase.TOO_LARGE, "over StreamMaxLength");
         }
         throw answer.endsWith(" ERROR") ? new IOException(answer) : new ProtocolException(answer);
     }
 
     /// ClamAV reports its own limits as if they were viruses, also through other engines.
-    static Report named(String signature) {
+    static ScanReport named(String signature) {
         if (signature.contains("Heuristics.Limits.Exceeded")) {
-            return Report.unscanned(
+            return ScanReport.unscanned(
                     signature.contains("MaxRecursion")
                             ? WorstCase.TOO_DEEP
                             : signature.contains("MaxScanTime") ? WorstCase.TIMEOUT : WorstCase.INCOMPLETE,
                     signature);
         }
         return signature.contains("Heuristics.Encrypted")
-                ? Report.unscanned(WorstCase.ENCRYPTED, signature)
-                : Report.found(Finding.Kind.VIRUS, signature);
+                ? ScanReport.unscanned(WorstCase.ENCRYPTED, signature)
+                : ScanReport.found(Finding.Kind.VIRUS, signature);
     }
 
     /// `ClamAV 1.4.3/27790/Sun Oct 12 08:27:00 2025`, in local time; only the first part without the daily database.
     @Override
     public Signatures signatures(Deadline deadline) throws IOException {
-        Connection connection = new Connection(address, deadline);
+        EngineConnection connection = new EngineConnection(address, deadline);
         connection.send(out -> out.write("zVERSION\0".getBytes(US_ASCII)));
         String answer = answer(connection);
         if (!answer.startsWith("ClamAV ") && !answer.startsWith("COMMAND UNAVAILABLE")) {
@@ -85,7 +85,7 @@ record Clamd(String address) implements Engine {
         }
     }
 
-    private static String answer(Connection connection) throws IOException {
+    private static String answer(EngineConnection connection) throws IOException {
         byte[] answer = new byte[ANSWER_BYTES_MAX];
         for (int length = 0; length < answer.length; ) {
             int count = connection.in.read(answer, length, answer.length - length);

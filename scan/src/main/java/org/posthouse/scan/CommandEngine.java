@@ -43,10 +43,10 @@ final class CommandEngine implements Engine {
     }
 
     @Override
-    public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
+    public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
         Result result = run(command, body, origin, deadline);
         if (result.status() == 0) {
-            return Report.CLEAN;
+            return ScanReport.CLEAN;
         }
         String status = "exit status " + result.status();
         if (!foundStatuses.contains(Integer.toString(result.status()))) {
@@ -57,8 +57,8 @@ final class CommandEngine implements Engine {
                 : CLAMAV_FRAME.matcher(result.line()).replaceFirst("$1");
         return switch (purpose) {
             case VIRUS -> Clamd.named(name);
-            case SPAM -> Report.found(Finding.Kind.SPAM, name);
-            case FILTER -> Report.found(Finding.Kind.FILE, name);
+            case SPAM -> ScanReport.found(Finding.Kind.SPAM, name);
+            case FILTER -> ScanReport.found(Finding.Kind.FILE, name);
         };
     }
 

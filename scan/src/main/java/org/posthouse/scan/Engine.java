@@ -6,7 +6,7 @@ import java.io.IOException;
 public interface Engine {
     /// @throws java.net.ProtocolException if the answer makes no sense
     /// @throws IOException if there is none
-    Report scan(Body body, Origin origin, Deadline deadline) throws IOException;
+    ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException;
 
     /// A cheap question, which also shows that the engine is alive.
     Signatures signatures(Deadline deadline) throws IOException;

@@ -29,7 +29,7 @@ record Filter(
     }
 
     @Override
-    public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
+    public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
         return new Inspection(this, deadline).run(body, origin);
     }
 

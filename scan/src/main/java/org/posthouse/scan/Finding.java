@@ -17,6 +17,6 @@ public record Finding(Kind kind, String name) {
     }
 
     public Finding {
-        name = Report.printable(name);
+        name = ScanReport.printable(name);
     }
 }

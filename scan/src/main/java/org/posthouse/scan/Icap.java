@@ -31,9 +31,9 @@ final class Icap implements Engine {
     }
 
     @Override
-    public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
-        Connection connection = new Connection(address, deadline);
-        Responses responses = new Responses(connection);
+    public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
+        EngineConnection connection = new EngineConnection(address, deadline);
+        HttpResponses responses = new HttpResponses(connection);
         long preview = Math.min(previewBytes, body.length());
         boolean previewIsAll = preview == body.length();
         connection.send(out -> {
@@ -44,7 +44,7 @@ final class Icap implements Engine {
             }
         });
         if (preview >= 0) {
-            Responses.Head head = responses.head("ICAP");
+            HttpResponses.Head head = responses.head("ICAP");
             if (head.status() != 100) {
                 return report(head, responses, body, previewIsAll);
             }
@@ -58,7 +58,7 @@ final class Icap implements Engine {
                 out.write("0\r\n\r\n".getBytes(US_ASCII));
             }));
         }
-        Responses.Head head = responses.head("ICAP");
+        HttpResponses.Head head = responses.head("ICAP");
         return report(head, responses, body, sent.get());
     }
 
@@ -83,7 +83,7 @@ final class Icap implements Engine {
         });
     }
 
-    private static Report report(Responses.Head head, Responses responses, Body body, boolean sentAll)
+    private static ScanReport report(HttpResponses.Head head, HttpResponses responses, Body body, boolean sentAll)
             throws IOException {
         for (String name : List.of("X-Infection-Found", "X-Virus-ID", "X-Virus-Name", "X-Violations-Found")) {
             String value = head.field(name);
@@ -95,29 +95,32 @@ final class Icap implements Engine {
         return switch (head.status()) {
             // That is how servers wave through what exceeds their size limit.
             case 204 ->
-                sentAll ? Report.CLEAN : Report.unscanned(WorstCase.TOO_LARGE, "it answered before it had the message");
+                sentAll
+                        ? ScanReport.CLEAN
+                        : ScanReport.unscanned(WorstCase.TOO_LARGE, "it answered before it had the message");
             case 200, 201 -> returned(head, responses, body);
-            case 413 -> Report.unscanned(WorstCase.TOO_LARGE, head.line());
-            default -> Report.unscanned(head.status() >= 500 ? WorstCase.NO_ENGINE : WorstCase.NONSENSE, head.line());
+            case 413 -> ScanReport.unscanned(WorstCase.TOO_LARGE, head.line());
+            default ->
+                ScanReport.unscanned(head.status() >= 500 ? WorstCase.NO_ENGINE : WorstCase.NONSENSE, head.line());
         };
     }
 
     /// 200 only says that a response follows: clean if that is the message, byte for byte (section 4.6).
-    private static Report returned(Responses.Head head, Responses responses, Body body) throws IOException {
+    private static ScanReport returned(HttpResponses.Head head, HttpResponses responses, Body body) throws IOException {
         Matcher at = RESPONSE_AT.matcher(head.field("Encapsulated"));
         if (!at.find()) {
             throw new ProtocolException("200 without a response in it");
         }
         responses.rest().skipNBytes(Integer.parseInt(at.group(1)));
-        Responses.Head inner = responses.head("HTTP");
+        HttpResponses.Head inner = responses.head("HTTP");
         if (inner.status() == 403) {
-            return Report.found(Finding.Kind.VIRUS, "blocked by the ICAP server");
+            return ScanReport.found(Finding.Kind.VIRUS, "blocked by the ICAP server");
         }
         if (inner.status() == 200 && head.field("Encapsulated").contains("res-body")) {
             MessageDigest digest = Body.digest();
             responses.chunks().transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
             if (HexFormat.of().formatHex(digest.digest()).equals(body.hash())) {
-                return Report.CLEAN;
+                return ScanReport.CLEAN;
             }
         }
         throw new ProtocolException("it changed the message and named no threat: " + inner.line());
@@ -126,9 +129,9 @@ final class Icap implements Engine {
     /// The ISTag changes with whatever would change an answer (section 4.7).
     @Override
     public Signatures signatures(Deadline deadline) throws IOException {
-        Connection connection = new Connection(address, deadline);
+        EngineConnection connection = new EngineConnection(address, deadline);
         connection.send(out -> out.write((start("OPTIONS") + "Encapsulated: null-body=0\r\n\r\n").getBytes(US_ASCII)));
-        Responses.Head head = new Responses(connection).head("ICAP");
+        HttpResponses.Head head = new HttpResponses(connection).head("ICAP");
         if (head.status() != 200 || !head.field("Methods").contains("RESPMOD")) {
             throw new IOException(service + " is no RESPMOD service: " + head.line());
         }

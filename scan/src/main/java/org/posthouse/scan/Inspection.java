@@ -47,7 +47,7 @@ final class Inspection {
     private final Deadline deadline;
     private final Archives archives;
     private final Set<Finding> findings = new LinkedHashSet<>();
-    private final Map<WorstCase, Report.Gap> gaps = new EnumMap<>(WorstCase.class);
+    private final Map<WorstCase, ScanReport.Gap> gaps = new EnumMap<>(WorstCase.class);
     private int files;
     private long headerBytes;
 
@@ -68,7 +68,7 @@ final class Inspection {
         this.archives = new Archives(filter.scratch(), filter.unpackedBytesMax(), deadline);
     }
 
-    Report run(Body body, Origin origin) throws IOException {
+    ScanReport run(Body body, Origin origin) throws IOException {
         if (body.length() <= QUICK_BYTES_MAX) {
             MimePart message = structure(body);
             if (message.all().stream().allMatch(part -> part.multipart() || isText(part))) {
@@ -79,7 +79,7 @@ final class Inspection {
         return THREADS.run(Duration.ofNanos(deadline.leftNanos()), () -> inspect(body, structure(body), origin));
     }
 
-    private Report inspect(Body body, MimePart message, Origin origin) throws IOException {
+    private ScanReport inspect(Body body, MimePart message, Origin origin) throws IOException {
         if (body.length() > filter.messageBytesMax()) {
             found(Finding.Kind.SIZE, body.length() + " bytes, of " + filter.messageBytesMax() + " allowed");
         }
@@ -97,7 +97,7 @@ final class Inspection {
         } catch (ScratchFile.DiskException e) {
             gap(WorstCase.NO_ENGINE, e.getMessage());
         }
-        return new Report(List.copyOf(findings), List.copyOf(gaps.values()));
+        return new ScanReport(List.copyOf(findings), List.copyOf(gaps.values()));
     }
 
     private static MimePart structure(Body body) throws IOException {
@@ -254,6 +254,6 @@ final class Inspection {
     }
 
     private void gap(WorstCase worstCase, String detail) {
-        gaps.putIfAbsent(worstCase, new Report.Gap(worstCase, detail));
+        gaps.putIfAbsent(worstCase, new ScanReport.Gap(worstCase, detail));
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class Judge {
     private static final int CAUSES_TOLD_MAX = 4;
 
-    private record Cause(Action action, String words) {}
+    private record Cause(ScanAction action, String words) {}
 
     private Judge() {}
 
@@ -23,40 +23,40 @@ final class Judge {
             for (Finding finding : opinion.report().findings()) {
                 Cause cause = weigh(finding, opinion, opinions, policy);
                 causes.add(cause);
-                virusHeld |= finding.kind() == Finding.Kind.VIRUS && cause.action() == Action.QUARANTINE;
+                virusHeld |= finding.kind() == Finding.Kind.VIRUS && cause.action() == ScanAction.QUARANTINE;
             }
         }
         Set<WorstCase> worstCases = EnumSet.noneOf(WorstCase.class);
         for (Opinion opinion : opinions) {
-            for (Report.Gap gap : opinion.report().gaps()) {
+            for (ScanReport.Gap gap : opinion.report().gaps()) {
                 if (gap.worstCase().failure()
-                        && standIns(opinion, opinions, policy).anyMatch(Report::answered)) {
+                        && standIns(opinion, opinions, policy).anyMatch(ScanReport::answered)) {
                     continue;
                 }
                 worstCases.add(gap.worstCase());
-                Action action = policy.action(gap.worstCase());
+                ScanAction action = policy.action(gap.worstCase());
                 if (gap.worstCase() == WorstCase.TOO_LARGE
-                        && action == Action.REFUSE
+                        && action == ScanAction.REFUSE
                         && anotherMayYetScan(opinion, opinions, policy)) {
-                    action = Action.DEFER;
+                    action = ScanAction.DEFER;
                 }
                 boolean hopeless = gap.worstCase() == WorstCase.TIMEOUT && timeouts >= policy.timeoutsMax();
                 causes.add(new Cause(
-                        action == Action.DEFER && (virusHeld || hopeless) ? Action.QUARANTINE : action,
+                        action == ScanAction.DEFER && (virusHeld || hopeless) ? ScanAction.QUARANTINE : action,
                         opinion.engine() + " " + gap.worstCase().words + (hopeless ? " " + timeouts + " times" : "")
                                 + " (" + gap.detail() + ")"));
             }
         }
         causes.sort(Comparator.comparing(Cause::action).reversed());
         return new Verdict(
-                causes.isEmpty() ? Action.ACCEPT : causes.getFirst().action(),
+                causes.isEmpty() ? ScanAction.ACCEPT : causes.getFirst().action(),
                 reason(causes, opinions),
                 List.copyOf(worstCases),
                 List.copyOf(opinions),
                 timeouts);
     }
 
-    private static Stream<Report> standIns(Opinion failed, List<Opinion> opinions, Policy policy) {
+    private static Stream<ScanReport> standIns(Opinion failed, List<Opinion> opinions, Policy policy) {
         return policy.bias() == Bias.ALL || failed.purpose() == Purpose.FILTER
                 ? Stream.empty()
                 : opinions.stream()
@@ -69,12 +69,12 @@ final class Judge {
     }
 
     private static Cause weigh(Finding finding, Opinion finder, List<Opinion> opinions, Policy policy) {
-        Action action = policy.action(finding.kind());
+        ScanAction action = policy.action(finding.kind());
         String words = finder.engine() + " found " + words(finding.kind()) + ": " + finding.name();
         if (finder.purpose() == Purpose.FILTER) {
             return new Cause(action, words);
         }
-        List<Report> voters = opinions.stream()
+        List<ScanReport> voters = opinions.stream()
                 .filter(other ->
                         other.purpose() == finder.purpose() || other.report().has(finding.kind()))
                 .map(Opinion::report)
@@ -85,17 +85,18 @@ final class Judge {
             return new Cause(action, words);
         }
         // Only an engine that scanned everything and found nothing speaks for the message.
-        long doubting =
-                voters.stream().filter(report -> !report.equals(Report.CLEAN)).count();
+        long doubting = voters.stream()
+                .filter(report -> !report.equals(ScanReport.CLEAN))
+                .count();
         String count = " (" + agreeing + " of " + voters.size() + " engines)";
         if (doubting < Math.min(policy.agreeToQuarantine(), voters.size())) {
-            return new Cause(action == Action.ACCEPT ? action : Action.HEADER, words + count);
+            return new Cause(action == ScanAction.ACCEPT ? action : ScanAction.HEADER, words + count);
         }
-        return destroys(action) ? new Cause(Action.QUARANTINE, words + count) : new Cause(action, words);
+        return destroys(action) ? new Cause(ScanAction.QUARANTINE, words + count) : new Cause(action, words);
     }
 
-    private static boolean destroys(Action action) {
-        return action == Action.REFUSE || action == Action.REMOVE;
+    private static boolean destroys(ScanAction action) {
+        return action == ScanAction.REFUSE || action == ScanAction.REMOVE;
     }
 
     private static String words(Finding.Kind kind) {

@@ -4,4 +4,4 @@ package org.posthouse.scan;
 ///
 /// @param engine its resource's name
 /// @param signatures see [Signatures#version]
-public record Opinion(String engine, Purpose purpose, String signatures, Report report) {}
+public record Opinion(String engine, Purpose purpose, String signatures, ScanReport report) {}

@@ -16,18 +16,19 @@ public record Policy(
         Bias bias,
         int agreeToRefuse,
         int agreeToQuarantine,
-        Map<Finding.Kind, Action> actions,
-        Map<WorstCase, Action> worstCases,
+        Map<Finding.Kind, ScanAction> actions,
+        Map<WorstCase, ScanAction> worstCases,
         Duration timeLimit,
         int timeoutsMax) {
     public static final Policy STANDARD = new Policy(Bias.MOST, 1, 1, Map.of(), Map.of(), Duration.ofSeconds(60), 3);
 
-    public Action action(Finding.Kind kind) {
-        return actions.getOrDefault(kind, kind == Finding.Kind.SUSPECT ? Action.JUNK : Action.REFUSE);
+    public ScanAction action(Finding.Kind kind) {
+        return actions.getOrDefault(kind, kind == Finding.Kind.SUSPECT ? ScanAction.JUNK : ScanAction.REFUSE);
     }
 
     /// Closed unless set. A message that is too large would be so at each attempt.
-    public Action action(WorstCase worstCase) {
-        return worstCases.getOrDefault(worstCase, worstCase == WorstCase.TOO_LARGE ? Action.REFUSE : Action.DEFER);
+    public ScanAction action(WorstCase worstCase) {
+        return worstCases.getOrDefault(
+                worstCase, worstCase == WorstCase.TOO_LARGE ? ScanAction.REFUSE : ScanAction.DEFER);
     }
 }

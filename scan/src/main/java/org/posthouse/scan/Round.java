@@ -12,9 +12,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.posthouse.scan.Selection.Candidate;
+import org.posthouse.scan.EngineSelection.Candidate;
 
-/// Asks engines about one message, side by side, until [Selection] wants no more answers or time is up.
+/// Asks engines about one message, side by side, until [EngineSelection] wants no more answers or time is up.
 final class Round {
     private final Map<String, WatchedEngine> engines = new HashMap<>();
     private final Map<Purpose, List<Candidate>> candidates = new EnumMap<>(Purpose.class);
@@ -35,7 +35,7 @@ final class Round {
                     .computeIfAbsent(engine.settings().purpose(), _ -> new ArrayList<>())
                     .add(engine.candidate());
         }
-        candidates.replaceAll((_, unordered) -> Selection.order(unordered, policy.bias()));
+        candidates.replaceAll((_, unordered) -> EngineSelection.order(unordered, policy.bias()));
     }
 
     /// Takes an earlier opinion instead of asking, if its engine stands by it.
@@ -50,7 +50,7 @@ final class Round {
         while (askMore()) {
             Opinion next = arriving.poll(deadline.leftNanos(), TimeUnit.NANOSECONDS);
             if (next == null) {
-                Report late = Report.unscanned(WorstCase.TIMEOUT, "no answer within the time limit");
+                ScanReport late = ScanReport.unscanned(WorstCase.TIMEOUT, "no answer within the time limit");
                 asked.forEach(
                         name -> opinions.putIfAbsent(name, engines.get(name).opinion(late)));
             } else {
@@ -64,11 +64,11 @@ final class Round {
     private boolean askMore() {
         boolean wanted = false;
         for (Purpose purpose : candidates.keySet()) {
-            List<Report> reports = opinions.values().stream()
+            List<ScanReport> reports = opinions.values().stream()
                     .filter(opinion -> opinion.purpose() == purpose)
                     .map(Opinion::report)
                     .toList();
-            int missing = Selection.missing(purpose, candidates.get(purpose), reports, policy);
+            int missing = EngineSelection.missing(purpose, candidates.get(purpose), reports, policy);
             if (missing > 0) {
                 wanted = true;
                 candidates.get(purpose).stream()

@@ -18,16 +18,16 @@ record Rspamd(String address) implements Engine {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
-    public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
-        Connection connection = new Connection(address, deadline);
+    public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
+        EngineConnection connection = new EngineConnection(address, deadline);
         boolean sent = connection.send(out -> {
             out.write(request(body, origin).getBytes(UTF_8));
             body.copyTo(out::write);
         });
-        Responses responses = new Responses(connection);
-        Responses.Head head = responses.head("HTTP");
+        HttpResponses responses = new HttpResponses(connection);
+        HttpResponses.Head head = responses.head("HTTP");
         if (head.status() == 413) {
-            return Report.unscanned(WorstCase.TOO_LARGE, head.line());
+            return ScanReport.unscanned(WorstCase.TOO_LARGE, head.line());
         }
         if (head.status() != 200 || !sent) {
             throw new IOException(sent ? head.line() : "it did not take the whole message");
@@ -55,24 +55,24 @@ record Rspamd(String address) implements Engine {
         return value.isEmpty() ? "" : name + ": " + LogText.escaped(value) + "\r\n";
     }
 
-    private static Report report(JsonNode answer) {
+    private static ScanReport report(JsonNode answer) {
         String action = answer.path("action").asText();
         String score = "score " + Math.round(answer.path("score").asDouble() * 10) / 10.0;
-        Report report =
+        ScanReport report =
                 switch (action) {
                     // "greylist" is a range of scores. Where Rspamd does greylist, it says "soft reject".
                     case "no action", "greylist" ->
                         answer.path("is_skipped").asBoolean()
-                                ? Report.unscanned(WorstCase.INCOMPLETE, "it skipped the message")
-                                : Report.CLEAN;
-                    case "add header", "rewrite subject", "quarantine" -> Report.found(Finding.Kind.SUSPECT, score);
-                    case "reject", "discard" -> Report.found(Finding.Kind.SPAM, score);
+                                ? ScanReport.unscanned(WorstCase.INCOMPLETE, "it skipped the message")
+                                : ScanReport.CLEAN;
+                    case "add header", "rewrite subject", "quarantine" -> ScanReport.found(Finding.Kind.SUSPECT, score);
+                    case "reject", "discard" -> ScanReport.found(Finding.Kind.SPAM, score);
                     case "soft reject" ->
-                        Report.unscanned(
+                        ScanReport.unscanned(
                                 WorstCase.SOFT_REJECT,
                                 answer.at("/messages/smtp_message").asText(action));
                     default ->
-                        Report.unscanned(
+                        ScanReport.unscanned(
                                 WorstCase.NONSENSE, answer.path("error").asText("unknown action '" + action + "'"));
                 };
         for (Map.Entry<String, JsonNode> symbol : answer.path("symbols").properties()) {
@@ -85,21 +85,21 @@ record Rspamd(String address) implements Engine {
     }
 
     /// The symbols of its antivirus module have no score unless somebody gave them one.
-    private static Report antivirus(String symbol, String detail) {
+    private static ScanReport antivirus(String symbol, String detail) {
         return switch (symbol.substring(symbol.lastIndexOf("_VIRUS"))) {
             case "_VIRUS" -> Clamd.named(detail);
-            case "_VIRUS_FAIL" -> Report.unscanned(WorstCase.INCOMPLETE, symbol + ": " + detail);
-            case "_VIRUS_ENCRYPTED" -> Report.unscanned(WorstCase.ENCRYPTED, detail);
-            default -> Report.CLEAN;
+            case "_VIRUS_FAIL" -> ScanReport.unscanned(WorstCase.INCOMPLETE, symbol + ": " + detail);
+            case "_VIRUS_ENCRYPTED" -> ScanReport.unscanned(WorstCase.ENCRYPTED, detail);
+            default -> ScanReport.CLEAN;
         };
     }
 
     /// Its rules have no version.
     @Override
     public Signatures signatures(Deadline deadline) throws IOException {
-        Connection connection = new Connection(address, deadline);
+        EngineConnection connection = new EngineConnection(address, deadline);
         connection.send(out -> out.write("GET /ping HTTP/1.0\r\n\r\n".getBytes(UTF_8)));
-        Responses.Head head = new Responses(connection).head("HTTP");
+        HttpResponses.Head head = new HttpResponses(connection).head("HTTP");
         if (head.status() != 200) {
             throw new IOException(head.line());
         }

@@ -50,8 +50,8 @@ public final class Scanner {
             Round round = new Round(engines, policy, deadline, engine -> engine.scan(lent.body(), origin, deadline));
             remembered.forEach(round::reuse);
             if (timeouts.size() >= policy.timeoutsMax()) {
-                timeouts.forEach(timeout ->
-                        round.reuse(timeout.engine().opinion(Report.unscanned(WorstCase.TIMEOUT, "not tried again"))));
+                timeouts.forEach(timeout -> round.reuse(
+                        timeout.engine().opinion(ScanReport.unscanned(WorstCase.TIMEOUT, "not tried again"))));
             }
             List<Opinion> opinions = round.run();
             lent.checkReadable();

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// An engine whose signature version also follows the files in a folder.
 record SignatureFolder(Engine engine, Path folder) implements Engine {
     @Override
-    public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
+    public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
         return engine.scan(body, origin, deadline);
     }
 

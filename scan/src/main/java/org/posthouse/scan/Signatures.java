@@ -8,6 +8,6 @@ public record Signatures(String version, long builtMillis) {
     public static final Signatures UNKNOWN = new Signatures("", 0);
 
     public Signatures {
-        version = Report.printable(version);
+        version = ScanReport.printable(version);
     }
 }

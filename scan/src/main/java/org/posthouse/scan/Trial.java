@@ -10,18 +10,18 @@ import org.posthouse.scan.WatchedEngine.Status;
 final class Trial {
     private Trial() {}
 
-    static Status run(Purpose purpose, Signatures signatures, Function<Body, Report> engine) {
+    static Status run(Purpose purpose, Signatures signatures, Function<Body, ScanReport> engine) {
         if (purpose == Purpose.FILTER) {
             return new Status(State.UP, "", signatures); // Local rules may forbid anything.
         }
         boolean virus = purpose == Purpose.VIRUS;
         List<byte[]> samples = new ArrayList<>(Samples.good());
         samples.addFirst(virus ? Samples.withAttachment("eicar.com", Samples.eicar()) : Samples.gtube());
-        List<Report> reports = new ArrayList<>();
+        List<ScanReport> reports = new ArrayList<>();
         for (byte[] sample : samples) {
-            Report report = engine.apply(Body.of(sample));
+            ScanReport report = engine.apply(Body.of(sample));
             if (!report.answered()) {
-                Report.Gap gap = report.gaps().getFirst();
+                ScanReport.Gap gap = report.gaps().getFirst();
                 return new Status(
                         State.DOWN, "in its trial it " + gap.worstCase().words + ": " + gap.detail(), signatures);
             }
@@ -33,7 +33,7 @@ final class Trial {
                     "it let the " + (virus ? "EICAR test file" : "GTUBE test message") + " pass",
                     signatures);
         }
-        List<Report> wrong = reports.stream().filter(Trial::condemns).toList();
+        List<ScanReport> wrong = reports.stream().filter(Trial::condemns).toList();
         if (wrong.size() * 2 >= reports.size()) {
             return new Status(
                     State.HELD_BACK,
@@ -45,7 +45,7 @@ final class Trial {
     }
 
     /// A spam filter may well suspect samples that come from nowhere.
-    static boolean condemns(Report report) {
+    static boolean condemns(ScanReport report) {
         return report.has(Finding.Kind.VIRUS) || report.has(Finding.Kind.SPAM);
     }
 }

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 /// @param reason for operators, on one line, the deciding cause first
 /// @param worstCases that no other engine made up for
 /// @param timeouts how often this message has made a healthy engine time out
-public record Verdict(Action action, String reason, List<WorstCase> worstCases, List<Opinion> opinions, int timeouts) {
+public record Verdict(
+        ScanAction action, String reason, List<WorstCase> worstCases, List<Opinion> opinions, int timeouts) {
 
     /// Judges the same reports by other actions, as for another recipient. Bias and agreement must be the same.
     public Verdict under(Policy policy) {

@@ -114,11 +114,11 @@ public final class WatchedEngine {
     /// @return sentences for an operator
     public List<String> audit(long messageBytesMax) {
         return settings.purpose() == Purpose.VIRUS && status.state() == State.UP
-                ? Audit.run(Math.min(messageBytesMax, settings.messageBytesMax()), this::probe)
+                ? BlindSpotTrial.run(Math.min(messageBytesMax, settings.messageBytesMax()), this::probe)
                 : List.of();
     }
 
-    private Report probe(Body sample) {
+    private ScanReport probe(Body sample) {
         try (Deadline deadline = new Deadline(settings.timeout())) {
             return ask(sample, Origin.UNKNOWN, deadline);
         }
@@ -134,10 +134,10 @@ public final class WatchedEngine {
         return outages.get();
     }
 
-    Selection.Candidate candidate() {
+    EngineSelection.Candidate candidate() {
         Status now = status;
         double scans = settings.scansMax() - slots.availablePermits() + slots.getQueueLength();
-        return new Selection.Candidate(
+        return new EngineSelection.Candidate(
                 name,
                 now.state() == State.UP,
                 scans / settings.scansMax(),
@@ -145,7 +145,7 @@ public final class WatchedEngine {
                 now.signatures().builtMillis());
     }
 
-    Opinion opinion(Report report) {
+    Opinion opinion(ScanReport report) {
         return new Opinion(name, settings.purpose(), status.signatures().version(), report);
     }
 
@@ -158,23 +158,24 @@ public final class WatchedEngine {
 
     Opinion scan(Body body, Origin origin, Deadline whole) {
         if (body.length() > settings.messageBytesMax()) {
-            return opinion(Report.unscanned(WorstCase.TOO_LARGE, "over " + settings.messageBytesMax() + " bytes"));
+            return opinion(ScanReport.unscanned(WorstCase.TOO_LARGE, "over " + settings.messageBytesMax() + " bytes"));
         }
         Status before = status;
         if (before.state() != State.UP) {
-            return opinion(Report.unscanned(WorstCase.NO_ENGINE, before.reason()));
+            return opinion(ScanReport.unscanned(WorstCase.NO_ENGINE, before.reason()));
         }
         if (!takeSlot(whole)) {
-            return opinion(Report.unscanned(WorstCase.NO_ENGINE, "it is busy with " + settings.scansMax() + " scans"));
+            return opinion(
+                    ScanReport.unscanned(WorstCase.NO_ENGINE, "it is busy with " + settings.scansMax() + " scans"));
         }
-        Report report;
+        ScanReport report;
         try (Deadline deadline = new Deadline(settings.timeout())) {
             whole.closes(deadline::close);
             report = status.state() == State.UP
                     ? ask(body, origin, deadline)
-                    : Report.unscanned(WorstCase.NO_ENGINE, status.reason());
+                    : ScanReport.unscanned(WorstCase.NO_ENGINE, status.reason());
             if (report.has(Finding.Kind.VIRUS) && !trusted(before.signatures(), deadline)) {
-                report = Report.unscanned(WorstCase.NO_ENGINE, status.reason());
+                report = ScanReport.unscanned(WorstCase.NO_ENGINE, status.reason());
             }
         } finally {
             slots.release();
@@ -214,22 +215,22 @@ public final class WatchedEngine {
         }
     }
 
-    private Report ask(Body body, Origin origin, Deadline deadline) {
+    private ScanReport ask(Body body, Origin origin, Deadline deadline) {
         try {
             return engine.scan(body, origin, deadline);
         } catch (IOException e) {
             WorstCase failure = e instanceof ProtocolException ? WorstCase.NONSENSE : WorstCase.NO_ENGINE;
-            return Report.unscanned(deadline.passed() ? WorstCase.TIMEOUT : failure, why(e, deadline));
+            return ScanReport.unscanned(deadline.passed() ? WorstCase.TIMEOUT : failure, why(e, deadline));
         } catch (RuntimeException e) {
             LOG.error("Scanning with {} failed", name, e);
-            return Report.unscanned(WorstCase.NONSENSE, e.toString());
+            return ScanReport.unscanned(WorstCase.NONSENSE, e.toString());
         }
     }
 
     private static String why(Exception failure, Deadline deadline) {
         return deadline.passed()
                 ? "no answer in time"
-                : Report.printable(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+                : ScanReport.printable(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     }
 
     private final class Watch implements Runnable {

@@ -82,13 +82,13 @@ class EngineFailuresTest {
     void mailWaitsOrGoesToAnotherEngine(Failure how, State state, String reason) throws IOException {
         failure = how;
         Verdict alone = rig.scan(Rig.GOOD);
-        assertThat(alone.action()).isEqualTo(Action.DEFER);
+        assertThat(alone.action()).isEqualTo(ScanAction.DEFER);
         assertThat(alone.reason()).contains(reason);
         assertThat(engine.check().state()).isEqualTo(state);
         try (FakeServer other = new FakeServer(in -> clamd(Failure.NONE, in))) {
             rig.up(Map.of("engine", "clamd", "address", other.address()));
-            assertThat(rig.scan(Rig.GOOD).action()).isEqualTo(Action.ACCEPT);
-            assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(Action.REFUSE);
+            assertThat(rig.scan(Rig.GOOD).action()).isEqualTo(ScanAction.ACCEPT);
+            assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(ScanAction.REFUSE);
         }
         failure = Failure.NONE;
         Rig.await(engine, State.UP);
@@ -101,7 +101,7 @@ class EngineFailuresTest {
         assertThat(engine.start(told::add).state()).isEqualTo(State.HELD_BACK);
         assertThat(engine.check().state()).isEqualTo(State.HELD_BACK);
         assertThat(told).map(WatchedEngine.Status::reason).containsExactly("it let the EICAR test file pass");
-        assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(Action.DEFER);
+        assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(ScanAction.DEFER);
     }
 
     @Test
@@ -111,7 +111,7 @@ class EngineFailuresTest {
         Rig.await(engine, State.HELD_BACK);
         failure = Failure.NONE;
         Rig.await(engine, State.UP);
-        assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(Action.REFUSE);
+        assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(ScanAction.REFUSE);
     }
 
     @Test
@@ -137,6 +137,6 @@ class EngineFailuresTest {
     void aSlowAnswerCounts() throws IOException {
         failure = Failure.SLOW;
         var _ = patience.completeOnTimeout(null, 100, TimeUnit.MILLISECONDS);
-        assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(Action.REFUSE);
+        assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(ScanAction.REFUSE);
     }
 }

@@ -38,7 +38,7 @@ class JudgeTest {
             MOST | 2 | 2 | V:VIRUS S:CLEAN                | REFUSE
             MOST | 2 | 2 | F:WORD F:CLEAN                 | REFUSE
             """)
-    void decides(Bias bias, int toRefuse, int toQuarantine, String opinions, Action expected) {
+    void decides(Bias bias, int toRefuse, int toQuarantine, String opinions, ScanAction expected) {
         assertThat(Judge.verdict(opinions(opinions), 0, Rig.policy(bias, toRefuse, toQuarantine))
                         .action())
                 .isEqualTo(expected);
@@ -47,11 +47,11 @@ class JudgeTest {
     @Test
     void openingOneWorstCaseOpensNoOtherAndIsNotClean() {
         for (WorstCase open : WorstCase.values()) {
-            Policy policy = new Policy(Bias.MOST, 1, 1, Map.of(), Map.of(open, Action.ACCEPT), Duration.ZERO, 3);
+            Policy policy = new Policy(Bias.MOST, 1, 1, Map.of(), Map.of(open, ScanAction.ACCEPT), Duration.ZERO, 3);
             for (WorstCase met : WorstCase.values()) {
                 Verdict verdict =
                         Judge.verdict(opinions("V:" + met), 0, Policy.STANDARD).under(policy);
-                assertThat(verdict.action() == Action.ACCEPT).isEqualTo(met == open);
+                assertThat(verdict.action() == ScanAction.ACCEPT).isEqualTo(met == open);
                 assertThat(verdict.clean()).isFalse();
             }
         }
@@ -68,11 +68,11 @@ class JudgeTest {
         List<Opinion> opinions = new ArrayList<>();
         for (String word : text.split(" ")) {
             String said = word.substring(2);
-            Report report =
+            ScanReport report =
                     switch (said) {
-                        case "CLEAN" -> Report.CLEAN;
-                        case "VIRUS", "SUSPECT", "WORD" -> Report.found(Finding.Kind.valueOf(said), "a\nb");
-                        default -> Report.unscanned(WorstCase.valueOf(said), "why");
+                        case "CLEAN" -> ScanReport.CLEAN;
+                        case "VIRUS", "SUSPECT", "WORD" -> ScanReport.found(Finding.Kind.valueOf(said), "a\nb");
+                        default -> ScanReport.unscanned(WorstCase.valueOf(said), "why");
                     };
             Purpose purpose = Map.of('V', Purpose.VIRUS, 'S', Purpose.SPAM, 'F', Purpose.FILTER)
                     .get(word.charAt(0));

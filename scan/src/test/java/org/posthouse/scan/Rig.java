@@ -33,8 +33,8 @@ final class Rig implements AutoCloseable, KeptVerdicts {
         return new Policy(Bias.MOST, 1, 1, Map.of(), Map.of(), timeLimit, 3);
     }
 
-    static String summary(Report report) {
-        return report.equals(Report.CLEAN)
+    static String summary(ScanReport report) {
+        return report.equals(ScanReport.CLEAN)
                 ? "CLEAN"
                 : Stream.concat(
                                 report.findings().stream()

@@ -19,11 +19,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.posthouse.scan.Selection.Candidate;
+import org.posthouse.scan.EngineSelection.Candidate;
 import org.posthouse.testkit.Wait;
 
 class ScannerTest {
-    private static final Report FOUND = Report.found(Finding.Kind.VIRUS, "Test");
+    private static final ScanReport FOUND = ScanReport.found(Finding.Kind.VIRUS, "Test");
 
     @AutoClose
     private final Rig rig = new Rig();
@@ -32,7 +32,7 @@ class ScannerTest {
     private final class Fake implements Engine {
         final AtomicInteger scans = new AtomicInteger();
         final WatchedEngine watched;
-        volatile CompletableFuture<Report> answer = CompletableFuture.completedFuture(Report.CLEAN);
+        volatile CompletableFuture<ScanReport> answer = CompletableFuture.completedFuture(ScanReport.CLEAN);
         volatile String version = "1";
         volatile boolean down;
 
@@ -52,14 +52,14 @@ class ScannerTest {
         }
 
         @Override
-        public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
+        public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             body.copyTo(text::write);
             if (!text.toString(UTF_8).contains("Lunch")) {
-                return text.toString(UTF_8).contains("eicar.com") ? FOUND : Report.CLEAN;
+                return text.toString(UTF_8).contains("eicar.com") ? FOUND : ScanReport.CLEAN;
             }
             scans.incrementAndGet();
-            CompletableFuture<Report> own = answer.copy();
+            CompletableFuture<ScanReport> own = answer.copy();
             deadline.closes(() -> own.complete(null));
             return Optional.ofNullable(own.join()).orElseThrow(IOException::new);
         }
@@ -90,10 +90,10 @@ class ScannerTest {
                 new Candidate("stale", true, 0, 5, 0),
                 new Candidate("busy", true, 0.5, 5, day),
                 new Candidate("idle", true, 0, 5, day - 1000));
-        assertThat(Selection.order(all, Bias.BALANCED))
+        assertThat(EngineSelection.order(all, Bias.BALANCED))
                 .map(Candidate::name)
                 .containsExactly("idle", "busy", "stale", "down");
-        assertThat(Selection.order(all, Bias.BEST))
+        assertThat(EngineSelection.order(all, Bias.BEST))
                 .map(Candidate::name)
                 .containsExactly("busy", "idle", "stale", "down");
     }
@@ -130,7 +130,8 @@ class ScannerTest {
         Rig.await(fake.watched, WatchedEngine.State.DOWN);
         fake.down = false;
         Rig.await(fake.watched, WatchedEngine.State.UP);
-        for (Action expected : List.of(Action.DEFER, Action.DEFER, Action.QUARANTINE, Action.QUARANTINE)) {
+        for (ScanAction expected :
+                List.of(ScanAction.DEFER, ScanAction.DEFER, ScanAction.QUARANTINE, ScanAction.QUARANTINE)) {
             assertThat(rig.scan(Rig.GOOD).action()).isEqualTo(expected);
         }
         assertThat(fake.scans).hasValue(4);
@@ -159,9 +160,9 @@ class ScannerTest {
             assertThatThrownBy(() -> rig.scan(Rig.GOOD, hasty)).hasMessageContaining("still being scanned");
             var _ = threads.submit(() -> rig.scan("Lunch 2".getBytes(UTF_8)));
             Wait.until("two scans run", () -> fake.scans.get() == 2);
-            assertThat(rig.scan("Lunch 3".getBytes(UTF_8), hasty).action()).isEqualTo(Action.DEFER);
+            assertThat(rig.scan("Lunch 3".getBytes(UTF_8), hasty).action()).isEqualTo(ScanAction.DEFER);
             assertThat(fake.scans).hasValue(2);
-            fake.answer.complete(Report.CLEAN);
+            fake.answer.complete(ScanReport.CLEAN);
             assertThat(first.get().clean()).isTrue();
         }
     }

@@ -1,8 +1,8 @@
 package org.posthouse.session;
 
 import java.time.Duration;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.SaslExchange.Mechanisms;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.SaslExchange.Mechanisms;
 
 /// What holds for every client that reads mail, whichever protocol it speaks.
 ///

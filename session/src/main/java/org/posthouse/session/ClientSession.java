@@ -17,7 +17,7 @@ import org.posthouse.wire.WireReader;
 /// at what it has been told, holds [#lock]; it is free while the server waits for the client to say something.
 public abstract class ClientSession {
     private final Origin origin;
-    private final Relayed relayed;
+    private final ResumableSession relayed;
     private final CommandClock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private Duplex duplex;
@@ -42,7 +42,7 @@ public abstract class ClientSession {
             Duplex duplex,
             InetSocketAddress remote,
             boolean secure,
-            Relayed relayed) {}
+            ResumableSession relayed) {}
 
     /// The part of a command that checks and changes.
     public interface Change<R> {
@@ -88,7 +88,7 @@ public abstract class ClientSession {
     }
 
     /// The front end's part of the session; null if the client is connected here.
-    public final Relayed relayed() {
+    public final ResumableSession relayed() {
         return relayed;
     }
 

@@ -1,7 +1,7 @@
 package org.posthouse.session;
 
 import java.io.IOException;
-import org.posthouse.wire.SessionToken;
+import org.posthouse.link.SessionToken;
 
 /// A protocol's side of one session: what [SessionServer] asks of it. All but [#run] are called with the session's
 /// lock held, or before another thread knows of it.
@@ -12,10 +12,11 @@ public interface Conversation {
     /// Greets a client that is connected here.
     void greet() throws IOException;
 
-    /// Answers a log-in that came through a front end, in one unit, as [Protocol#refusal] reads it.
+    /// Answers a log-in that came through a front end, in one update, as [Protocol#refusal] reads it.
     void answer(Login.Attempt attempt, Login.Outcome outcome) throws IOException;
 
-    /// Brings a session that another owner had to where it stood, and has it [taken over][Relayed#takeOver]; or tells
+    /// Brings a session that another owner had to where it stood, and has it [taken over][ResumableSession#takeOver];
+    // or tells
     /// the client why not.
     ///
     /// @return whether it goes on

@@ -3,11 +3,11 @@ package org.posthouse.session;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.BooleanSupplier;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.SessionToken;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.SessionToken;
 
 /// Decides what becomes of somebody who gives a user name and a secret.
 public interface Login {

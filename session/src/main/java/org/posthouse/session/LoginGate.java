@@ -1,9 +1,9 @@
 package org.posthouse.session;
 
 import java.time.Duration;
-import org.posthouse.wire.AccessLog;
+import org.posthouse.login.AccessLog;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.LoginThrottle;
 
 /// Throttle and access log as one log-in passes them, in any protocol.
 ///

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
 
 /// Follows one virtual server's owner while something is to be brought there: waits for changes, and cuts the
 /// stream in use when its owner is deposed. A frozen owner resets nothing by itself.

@@ -1,7 +1,7 @@
 package org.posthouse.session;
 
 import java.util.Optional;
-import org.posthouse.wire.Link;
+import org.posthouse.link.Link;
 
 /// Which node owns which virtual server, as this front end was told, and the way there.
 public interface Owners {

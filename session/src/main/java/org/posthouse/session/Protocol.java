@@ -1,7 +1,7 @@
 package org.posthouse.session;
 
 import java.util.Optional;
-import org.posthouse.wire.SessionToken;
+import org.posthouse.link.SessionToken;
 
 /// All that a front end knows of a protocol whose sessions it keeps. Lines are without CR LF.
 public interface Protocol {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.Unit;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.SessionUpdate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,9 +30,9 @@ final class ProxiedSession {
     /// Until either side has had enough.
     void run() throws IOException {
         String signature = proxy.signature().isEmpty() ? "" : SessionService.SIGNATURE + proxy.signature() + "\r\n";
-        Relayed.say(stream, Unit.Kind.LINES, signature + upstream.answer() + "\r\n");
-        Relayed.say(stream, Unit.Kind.TICKET, "");
-        Relayed.say(stream, Unit.Kind.PLAN, "");
+        ResumableSession.say(stream, SessionUpdate.Kind.LINES, signature + upstream.answer() + "\r\n");
+        ResumableSession.say(stream, SessionUpdate.Kind.TICKET, "");
+        ResumableSession.say(stream, SessionUpdate.Kind.PLAN, "");
         Thread.ofVirtual().name("proxy").start(this::fromClient);
         byte[] buffer = new byte[16 << 10];
         long told = 0;
@@ -42,23 +42,25 @@ final class ProxiedSession {
                 taken = upstream.read(buffer)) {
             if (passedOn.get() - told > buffer.length) { // The front end keeps what is not answered.
                 told = passedOn.get();
-                Unit.write(stream.output(), Unit.Kind.PLAN, told, 0, Map.of(), NOTHING, 0, 0);
-                Relayed.say(stream, Unit.Kind.LAST_PIECE, "");
-                Relayed.say(stream, Unit.Kind.PLAN, "");
+                SessionUpdate.write(stream.output(), SessionUpdate.Kind.PLAN, told, 0, Map.of(), NOTHING, 0, 0);
+                ResumableSession.say(stream, SessionUpdate.Kind.LAST_PIECE, "");
+                ResumableSession.say(stream, SessionUpdate.Kind.PLAN, "");
             }
-            Unit.write(stream.output(), Unit.Kind.PIECE, 0, 0, null, buffer, 0, taken);
+            SessionUpdate.write(stream.output(), SessionUpdate.Kind.PIECE, 0, 0, null, buffer, 0, taken);
         }
-        Relayed.say(stream, Unit.Kind.END, "");
+        ResumableSession.say(stream, SessionUpdate.Kind.END, "");
     }
 
     private void fromClient() {
-        Said.Reader reader = new Said.Reader(stream.input());
+        ClientInput.Reader reader = new ClientInput.Reader(stream.input());
         try {
-            for (Said said = reader.next(); said != null && proxy.current().getAsBoolean(); said = reader.next()) {
-                if (said.kind() == Said.Kind.BYTES) {
-                    passedOn.addAndGet(said.bytes().length);
-                    upstream.write(said.bytes());
-                } else if (said.kind() == Said.Kind.END) {
+            for (ClientInput input = reader.next();
+                    input != null && proxy.current().getAsBoolean();
+                    input = reader.next()) {
+                if (input.kind() == ClientInput.Kind.BYTES) {
+                    passedOn.addAndGet(input.bytes().length);
+                    upstream.write(input.bytes());
+                } else if (input.kind() == ClientInput.Kind.END) {
                     stream.readTimeout(Duration.ofSeconds(5)); // for its last answers
                 }
             }

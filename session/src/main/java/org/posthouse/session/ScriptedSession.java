@@ -16,15 +16,16 @@ import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
+import org.posthouse.login.Sasl.Credentials;
 
 /// A session without a network: a client that says its commands in advance, and the front end that keeps its session.
-/// Its owner can be lost after any unit, and another one, or the same, goes on. For tests of that, and for a process to
+/// Its owner can be lost after any update, and another one, or the same, goes on. For tests of that, and for a process
+// to
 /// do it once before clients wait for it. Used by one thread.
 public final class ScriptedSession {
     private static final InetSocketAddress CLIENT = new InetSocketAddress("192.0.2.7", 99); // RFC 5737
@@ -40,10 +41,10 @@ public final class ScriptedSession {
     private final StringBuilder heard = new StringBuilder();
     private String ticket;
     private SessionToken token = SessionToken.NEW;
-    private Unit longLine;
+    private SessionUpdate longLine;
     private long sent;
     private boolean over;
-    private int units;
+    private int updates;
     private final AtomicInteger tickets = new AtomicInteger(); // a renewed one comes by another thread
     private Runnable listenedTo = () -> {};
     private int deadly;
@@ -88,12 +89,12 @@ public final class ScriptedSession {
         listenedTo = what;
     }
 
-    /// How many units there were.
-    public int units() {
-        return units;
+    /// How many updates there were.
+    public int updates() {
+        return updates;
     }
 
-    /// Logs in, and is served until so many units have come, when the owner is lost.
+    /// Logs in, and is served until so many updates have come, when the owner is lost.
     public void logIn(int unitsMax) {
         logIn(unitsMax, false);
     }
@@ -108,7 +109,7 @@ public final class ScriptedSession {
         server.serve(stream, login, new Login.Attempt(TAG, credentials, CLIENT, true), FRONT_END);
     }
 
-    /// Another owner goes on until so many units more have come.
+    /// Another owner goes on until so many updates more have come.
     public void goOn(int unitsMax) {
         goOn(unitsMax, 0);
     }
@@ -147,33 +148,33 @@ public final class ScriptedSession {
         return pieces;
     }
 
-    /// What the front end makes of a unit.
-    private void take(Unit unit) {
-        units++;
-        switch (unit.kind()) {
+    /// What the front end makes of an update.
+    private void take(SessionUpdate update) {
+        updates++;
+        switch (update.kind()) {
             case LINES, COMPRESS -> {
-                hear(unit);
-                token = token.after(unit);
+                hear(update);
+                token = token.after(update);
             }
             case PLAN -> {
-                longLine = unit;
+                longLine = update;
                 sent = 0;
             }
             case PIECE, LAST_PIECE -> {
-                hear(unit);
-                sent += unit.bytes().length;
-                if (unit.kind() == Unit.Kind.LAST_PIECE) {
+                hear(update);
+                sent += update.bytes().length;
+                if (update.kind() == SessionUpdate.Kind.LAST_PIECE) {
                     token = token.after(longLine);
                     longLine = null;
                 }
             }
             case TICKET -> {
-                ticket = new String(unit.bytes(), StandardCharsets.US_ASCII);
+                ticket = new String(update.bytes(), StandardCharsets.US_ASCII);
                 tickets.incrementAndGet();
             }
             case NEVER -> { // with the reason, as a front end tells it
                 server.protocol()
-                        .farewell(token, false, new String(unit.bytes(), StandardCharsets.UTF_8))
+                        .farewell(token, false, new String(update.bytes(), StandardCharsets.UTF_8))
                         .ifPresent(heard::append);
                 over = true;
             }
@@ -181,21 +182,21 @@ public final class ScriptedSession {
         }
     }
 
-    private void hear(Unit unit) {
-        heard.append(new String(unit.bytes(), StandardCharsets.ISO_8859_1));
+    private void hear(SessionUpdate update) {
+        heard.append(new String(update.bytes(), StandardCharsets.ISO_8859_1));
     }
 
-    /// A stream that breaks when so many units have been written.
+    /// A stream that breaks when so many updates have been written.
     private final class Stream implements LinkStream {
         private final Deque<byte[]> pieces = pieces();
         private final boolean unheard;
-        private final ByteArrayOutputStream unit = new ByteArrayOutputStream(); // that is being written
+        private final ByteArrayOutputStream update = new ByteArrayOutputStream(); // that is being written
         private InputStream in = InputStream.nullInputStream();
         private int unitsLeft;
         private boolean ended;
         private boolean lost;
 
-        /// @param unheard whether what is written after so many units seems to arrive
+        /// @param unheard whether what is written after so many updates seems to arrive
         Stream(int unitsMax, boolean unheard) {
             this.unitsLeft = unitsMax;
             this.unheard = unheard;
@@ -222,13 +223,13 @@ public final class ScriptedSession {
                 return -1;
             }
             ByteArrayOutputStream next = new ByteArrayOutputStream();
-            Said.answered(next, token.answered());
+            ClientInput.answered(next, token.answered());
             byte[] piece = pieces.poll();
             ended = piece == null;
             if (ended) {
-                Said.write(next, Said.Kind.END, NOTHING, 0, 0);
+                ClientInput.write(next, ClientInput.Kind.END, NOTHING, 0, 0);
             } else {
-                Said.write(next, Said.Kind.BYTES, piece, 0, piece.length);
+                ClientInput.write(next, ClientInput.Kind.BYTES, piece, 0, piece.length);
             }
             in = new ByteArrayInputStream(next.toByteArray());
             return in.read(into, offset, length);
@@ -240,10 +241,10 @@ public final class ScriptedSession {
             }
             lost |= unitsLeft == 0;
             requireLink();
-            unit.write(bytes, offset, length);
+            update.write(bytes, offset, length);
             try {
-                take(Unit.read(new ByteArrayInputStream(unit.toByteArray())));
-                unit.reset();
+                take(SessionUpdate.read(new ByteArrayInputStream(update.toByteArray())));
+                update.reset();
                 unitsLeft--;
             } catch (EOFException _) {
                 // A large one is written in two parts.

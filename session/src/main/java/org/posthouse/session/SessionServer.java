@@ -13,12 +13,12 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,7 +115,7 @@ public abstract class SessionServer {
         counts.leave(relay.user());
     }
 
-    /// Serves a client that a front end passes on, from its log-in on: the answer to that is in the first unit, the
+    /// Serves a client that a front end passes on, from its log-in on: the answer to that is in the first update, the
     /// ticket in the second.
     ///
     /// @param frontEnd its name as a peer
@@ -127,7 +127,7 @@ public abstract class SessionServer {
         if (outcome.isEmpty()) {
             return;
         }
-        Relayed relayed = new Relayed(stream, UUID.randomUUID(), SessionToken.NEW, frontEnd);
+        ResumableSession relayed = new ResumableSession(stream, UUID.randomUUID(), SessionToken.NEW, frontEnd);
         serve(
                 new ClientSession.Origin(this, login, stream, attempt.remote(), attempt.secure(), relayed),
                 conversation -> logIn(conversation, attempt, outcome.get()));
@@ -192,12 +192,13 @@ public abstract class SessionServer {
         Optional<Tickets.Ticket> said =
                 Tickets.read(ticket).filter(read -> read.good(login.tickets(), clock.instant()));
         if (said.isEmpty()) {
-            refuse(stream, Unit.Kind.NEVER, NO_TICKET);
+            refuse(stream, SessionUpdate.Kind.NEVER, NO_TICKET);
             return;
         }
         Login.Outcome outcome = login.goOn(said.get().user());
         if (!(outcome instanceof Login.Serve serve)) {
-            Unit.Kind kind = outcome instanceof Login.Refused ? Unit.Kind.NEVER : Unit.Kind.NOT_NOW;
+            SessionUpdate.Kind kind =
+                    outcome instanceof Login.Refused ? SessionUpdate.Kind.NEVER : SessionUpdate.Kind.NOT_NOW;
             String why = outcome instanceof Login.Unavailable(String text) ? text : "You cannot log in any more";
             refuse(stream, kind, why);
             return;
@@ -207,17 +208,17 @@ public abstract class SessionServer {
             key = Tickets.key(serve.store(), serve.user())
                     .filter(its -> Tickets.isSigned(its, ticket, said.get(), frontEnd));
         } catch (StoreException e) {
-            refuse(stream, Unit.Kind.NOT_NOW, e.getMessage());
+            refuse(stream, SessionUpdate.Kind.NOT_NOW, e.getMessage());
             return;
         }
         // The ticket's may be the higher one: this node has not heard of a new password yet.
         long generation =
                 said.get().unsignedWay() ? serve.generation() : said.get().generation();
         if (key.isEmpty() || generation < serve.generation()) {
-            refuse(stream, Unit.Kind.NEVER, key.isEmpty() ? NO_TICKET : SIGNED_OUT);
+            refuse(stream, SessionUpdate.Kind.NEVER, key.isEmpty() ? NO_TICKET : SIGNED_OUT);
             return;
         }
-        Relayed relayed = new Relayed(stream, said.get().session(), from, frontEnd);
+        ResumableSession relayed = new ResumableSession(stream, said.get().session(), from, frontEnd);
         relayed.under(said.get(), key.get());
         serve(
                 new ClientSession.Origin(this, login, stream, stream.remote(), stream.secure(), relayed),
@@ -262,9 +263,9 @@ public abstract class SessionServer {
         }
     }
 
-    static void refuse(LinkStream stream, Unit.Kind kind, String why) {
+    static void refuse(LinkStream stream, SessionUpdate.Kind kind, String why) {
         try {
-            Relayed.say(stream, kind, why);
+            ResumableSession.say(stream, kind, why);
         } catch (IOException e) {
             LOG.debug("The front end of {} went away: {}", stream.remote(), e.getMessage());
         } finally {

@@ -9,19 +9,20 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.Said;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Secret;
-import org.posthouse.wire.SessionToken;
-import org.posthouse.wire.Unit;
+import org.posthouse.link.ClientInput;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.SessionToken;
+import org.posthouse.link.SessionUpdate;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
 
 /// The owner's side of clients that come through a front end, and what the front end says to it. A stream
-/// carries one client: towards the owner what the client says, in pieces ([Said]), and back what it is told, in
-/// units ([Unit]). Its opening holds what the client logged in with; the first unit is the answer to that (behind a
+/// carries one client: towards the owner what the client says, in pieces ([ClientInput]), and back what it is told, in
+/// updates ([SessionUpdate]). Its opening holds what the client logged in with; the first update is the answer to that
+// (behind a
 /// line `+ SIGNATURE` if the client proved itself by SCRAM), the second the session's ticket. Or its opening holds a
 /// ticket, and the first piece the token of a session that goes on.
 public final class SessionService implements LinkService {
@@ -59,7 +60,7 @@ public final class SessionService implements LinkService {
             if (here.isPresent()) {
                 goOn(from, stream, here.get());
             } else {
-                SessionServer.refuse(stream, Unit.Kind.NOT_NOW, notHere.text());
+                SessionServer.refuse(stream, SessionUpdate.Kind.NOT_NOW, notHere.text());
             }
             return;
         }
@@ -73,8 +74,8 @@ public final class SessionService implements LinkService {
     }
 
     private void goOn(Link from, LinkStream stream, Served served) throws IOException {
-        Said first = new Said.Reader(stream.input()).next();
-        if (first == null || first.kind() != Said.Kind.RESUME) {
+        ClientInput first = new ClientInput.Reader(stream.input()).next();
+        if (first == null || first.kind() != ClientInput.Kind.RESUME) {
             throw new IOException("a session that goes on begins with its token");
         }
         String ticket = stream.opening().field(TICKET);
@@ -122,7 +123,7 @@ public final class SessionService implements LinkService {
     ///
     /// @throws IOException if the stream ends first, or a read timeout set on it passes: ask again elsewhere
     public static Login.Outcome answer(Protocol protocol, LinkStream stream, Login.Attempt attempt) throws IOException {
-        Unit first = next(stream, Unit.Kind.LINES);
+        SessionUpdate first = next(stream, SessionUpdate.Kind.LINES);
         String line = text(first).stripTrailing();
         String signature = "";
         if (line.startsWith(SIGNATURE)) {
@@ -135,20 +136,20 @@ public final class SessionService implements LinkService {
             stream.close();
             return refusal.get();
         }
-        String ticket = text(next(stream, Unit.Kind.TICKET));
+        String ticket = text(next(stream, SessionUpdate.Kind.TICKET));
         return new Login.HandOver(line, stream, signature, ticket, SessionToken.NEW.after(first));
     }
 
-    private static Unit next(LinkStream stream, Unit.Kind kind) throws IOException {
-        Unit unit = Unit.read(stream.input());
-        if (unit == null || unit.kind() != kind) {
+    private static SessionUpdate next(LinkStream stream, SessionUpdate.Kind kind) throws IOException {
+        SessionUpdate update = SessionUpdate.read(stream.input());
+        if (update == null || update.kind() != kind) {
             throw new EOFException("the owner did not answer the log-in");
         }
-        return unit;
+        return update;
     }
 
-    private static String text(Unit unit) {
-        return new String(unit.bytes(), StandardCharsets.ISO_8859_1);
+    private static String text(SessionUpdate update) {
+        return new String(update.bytes(), StandardCharsets.ISO_8859_1);
     }
 
     private static InetSocketAddress address(String text) {

@@ -23,7 +23,7 @@ import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.VirtualServer;
 
 /// The cluster service in one process: does what `agent` does around the decisions of the core, with the same times.
-/// Membership in the cluster group, heartbeats, and the way to the coordinator are here; the rest is in [Duties],
+/// Membership in the cluster group, heartbeats, and the way to the coordinator are here; the rest is in [SimDuties],
 /// [Coordinating] and [Hosted].
 final class Agent {
     private static final long TELL_ALL_MILLIS = 3 * HeartbeatTable.HEARTBEAT_MILLIS - 50;
@@ -43,7 +43,7 @@ final class Agent {
     private final SortedMap<String, Hosted> hosted = new TreeMap<>();
     private final HeartbeatTable heard;
     private final SortedMap<String, String> lastOpenOn = new TreeMap<>();
-    private final Duties duties;
+    private final SimDuties duties;
     private final NodeLease lease = new NodeLease();
     private RaftMember cluster;
     private boolean clusterFailed;
@@ -65,7 +65,7 @@ final class Agent {
         this.world = node.world;
         heard = new HeartbeatTable(node.mono());
         image = new ImageReplica(this);
-        duties = new Duties(this);
+        duties = new SimDuties(this);
     }
 
     SimNode node() {
@@ -116,7 +116,7 @@ final class Agent {
     void begin() {
         beginCluster();
         new TreeSet<>(node.disk().held.keySet()).forEach(group -> hosted(group).reopen());
-        pulse();
+        heartbeats();
         duties.begin();
         watchDisk();
         if (world.witnessed) {
@@ -275,9 +275,9 @@ final class Agent {
         }
     }
 
-    private void pulse() {
+    private void heartbeats() {
         tell();
-        node.after(HeartbeatTable.HEARTBEAT_MILLIS, this::pulse);
+        node.after(HeartbeatTable.HEARTBEAT_MILLIS, this::heartbeats);
     }
 
     private void tell() {

@@ -49,7 +49,7 @@ final class Clients {
     }
 
     private void propose(String server, SimNode node, OpenEpoch epoch) {
-        SharedMail shared = node.agent().hosted(server).shared();
+        SimSharedMail shared = node.agent().hosted(server).shared();
         if (shared != null) {
             shared.write(epoch, world.number());
             return;
@@ -59,7 +59,7 @@ final class Clients {
             return;
         }
         long number = world.number();
-        member.leading().propose(new Entry.Write(epoch, number), outcome -> {
+        member.leading().propose(new RaftEntry.Write(epoch, number), outcome -> {
             if (outcome == Leadership.Outcome.ACCEPTED) {
                 world.stores.acknowledged(server, number, node);
             }

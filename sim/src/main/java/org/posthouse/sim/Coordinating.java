@@ -183,7 +183,7 @@ final class Coordinating {
             settled.accept(Optional.empty());
         } else {
             leading.propose(
-                    new Entry.Decided(new Change(image.version(), now, decision.events())),
+                    new RaftEntry.Decided(new Change(image.version(), now, decision.events())),
                     outcome -> settled.accept(Optional.of(outcome)));
         }
     }

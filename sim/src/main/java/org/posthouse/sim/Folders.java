@@ -16,7 +16,7 @@ final class Folders {
         private final SharedDisk disk;
         private SharedHolder holder;
         /// What clients were told of, in the order of the log, each at its place in it.
-        private final SortedMap<Integer, Entry> acknowledged = new TreeMap<>();
+        private final SortedMap<Integer, RaftEntry> acknowledged = new TreeMap<>();
 
         Judged(SharedDisk disk) {
             this.disk = disk;
@@ -66,7 +66,7 @@ final class Folders {
 
     /// What was acknowledged is at its place in what a holder goes on from.
     private static void checkSealed(Judged now, SharedHolder by) {
-        List<Entry> log = by.files().log;
+        List<RaftEntry> log = by.files().log;
         now.acknowledged.forEach((place, entry) -> Violation.unless(
                 place <= log.size() && log.get(place - 1) == entry,
                 Invariant.SEALED_HAS_WHAT_WAS_ACKNOWLEDGED,
@@ -74,7 +74,7 @@ final class Folders {
     }
 
     /// A client is told that its write is safe.
-    void acknowledged(SharedHolder by, int place, Entry entry) {
+    void acknowledged(SharedHolder by, int place, RaftEntry entry) {
         checkNotSealed(by, "acknowledges entry " + place + ", " + entry);
         judged.get(by.disk.name).acknowledged.put(place, entry);
         world.tally.add("writes acknowledged from a shared folder");
@@ -82,7 +82,7 @@ final class Folders {
 
     /// The place in the log up to which a read that begins now must show everything.
     int acknowledged(String virtualServer) {
-        SortedMap<Integer, Entry> all = judged.get(virtualServer).acknowledged;
+        SortedMap<Integer, RaftEntry> all = judged.get(virtualServer).acknowledged;
         return all.isEmpty() ? 0 : all.lastKey();
     }
 
@@ -107,7 +107,7 @@ final class Folders {
     }
 
     /// In the end: what was acknowledged is there.
-    void checkKept(String virtualServer, SharedMail mail) {
+    void checkKept(String virtualServer, SimSharedMail mail) {
         Judged now = judged.get(virtualServer);
         checkSealed(now, mail.holder());
     }

@@ -25,7 +25,7 @@ final class Hosted {
     private Store store;
     private boolean failed;
     private boolean opening;
-    private SharedMail shared;
+    private SimSharedMail shared;
     private final Coverage coverage = new Coverage();
 
     Hosted(Agent agent, String name) {
@@ -86,7 +86,7 @@ final class Hosted {
     }
 
     /// Null unless this node has the folder of one in shared mode.
-    SharedMail shared() {
+    SimSharedMail shared() {
         return shared;
     }
 
@@ -99,10 +99,10 @@ final class Hosted {
             done.accept(Optional.empty());
             return;
         }
-        SharedMail[] mail = new SharedMail[1];
+        SimSharedMail[] mail = new SimSharedMail[1];
         SharedHolder holder = new SharedHolder(
                 agent.node().world.folders.disk(name), agent.node(), duty.first(), permitted, _ -> mail[0].fail());
-        mail[0] = new SharedMail(agent, name, holder);
+        mail[0] = new SimSharedMail(agent, name, holder);
         holder.take(not -> {
             if (not.isPresent()) {
                 done.accept(not);

@@ -4,7 +4,7 @@ import org.posthouse.cluster.Change;
 import org.posthouse.cluster.ClusterImage;
 
 /// The cluster group's replica in one process: the image, made by the changes in the log and by nothing else.
-final class ImageReplica implements Replica {
+final class ImageReplica implements SimStateMachine {
     private final World world;
     private final Agent agent;
     private ClusterImage image = ClusterImage.EMPTY;
@@ -19,8 +19,8 @@ final class ImageReplica implements Replica {
     }
 
     @Override
-    public boolean apply(int index, Entry entry) {
-        if (!(entry.payload instanceof Entry.Decided(Change change))) {
+    public boolean apply(int index, RaftEntry entry) {
+        if (!(entry.payload instanceof RaftEntry.Decided(Change change))) {
             return true;
         }
         Change taken = world.makes(Mistake.APPLIES_STALE_CHANGES)

@@ -48,8 +48,8 @@ final class Images {
     }
 
     /// An entry of the cluster group is committed.
-    void committed(Entry entry) {
-        if (!(entry.payload instanceof Entry.Decided(Change change))) {
+    void committed(RaftEntry entry) {
+        if (!(entry.payload instanceof RaftEntry.Decided(Change change))) {
             return;
         }
         ClusterImage before = newest();

@@ -64,7 +64,7 @@ final class Leadership {
     void begin() {
         graceSince = node.mono();
         meetFollowers(disk.config());
-        first = append(new Entry.Begin(member.self()));
+        first = append(new RaftEntry.Begin(member.self()));
         heartbeat();
     }
 
@@ -100,7 +100,7 @@ final class Leadership {
     // ---- entries
 
     /// Proposes an entry.
-    void propose(Entry.Payload payload, Consumer<Outcome> done) {
+    void propose(RaftEntry.Payload payload, Consumer<Outcome> done) {
         if (ended || !ready || handingOver) {
             done.accept(Outcome.UNKNOWN);
             return;
@@ -108,8 +108,8 @@ final class Leadership {
         proposed.put(append(payload), done);
     }
 
-    private int append(Entry.Payload payload) {
-        Entry entry = new Entry(term, payload);
+    private int append(RaftEntry.Payload payload) {
+        RaftEntry entry = new RaftEntry(term, payload);
         disk.append(entry);
         int index = disk.last();
         node.forced(() -> {
@@ -118,7 +118,7 @@ final class Leadership {
                 advance();
             }
         });
-        if (payload instanceof Entry.Members members) {
+        if (payload instanceof RaftEntry.Members members) {
             meetFollowers(members.config());
             member.membersChanged();
         }
@@ -156,19 +156,19 @@ final class Leadership {
                 node.mono());
     }
 
-    private void beginBehind(Id id, List<Entry> before) {
+    private void beginBehind(Id id, List<RaftEntry> before) {
         var request = append(before.size(), 0);
         member.send(id, there -> there.onBeginBehind(request, before));
     }
 
     /// So many entries as a witness that has none would make up.
-    private List<Entry> nothing(int count) {
-        List<Entry> entries = new ArrayList<>();
+    private List<RaftEntry> nothing(int count) {
+        List<RaftEntry> entries = new ArrayList<>();
         for (int index = 1; index <= count; index++) {
             entries.add(
-                    disk.at(index).payload instanceof Entry.Members
+                    disk.at(index).payload instanceof RaftEntry.Members
                             ? disk.at(index)
-                            : new Entry(disk.termAt(index), new Entry.Begin(member.self())));
+                            : new RaftEntry(disk.termAt(index), new RaftEntry.Begin(member.self())));
         }
         return entries;
     }
@@ -279,7 +279,7 @@ final class Leadership {
         return follower == null ? 0 : follower.match;
     }
 
-    void applied(int index, Entry entry, boolean accepted) {
+    void applied(int index, RaftEntry entry, boolean accepted) {
         Consumer<Outcome> done = proposed.remove(index);
         if (done != null) {
             done.accept(accepted ? Outcome.ACCEPTED : Outcome.REFUSED);
@@ -292,8 +292,8 @@ final class Leadership {
             member.ready(term);
         }
         if (ready && disk.config().joint() && disk.configAt() <= index) {
-            append(new Entry.Members(Config.of(disk.config().seats())));
-        } else if (entry.payload instanceof Entry.Members) {
+            append(new RaftEntry.Members(Config.of(disk.config().seats())));
+        } else if (entry.payload instanceof RaftEntry.Members) {
             meetFollowers(disk.config());
         }
     }
@@ -404,7 +404,7 @@ final class Leadership {
                 return;
             }
             boolean sameVotes = Config.of(wanted).voters().equals(config.voters());
-            append(new Entry.Members(sameVotes ? Config.of(wanted) : Config.joint(config, wanted)));
+            append(new RaftEntry.Members(sameVotes ? Config.of(wanted) : Config.joint(config, wanted)));
             awaitChange(wanted, done);
         });
     }

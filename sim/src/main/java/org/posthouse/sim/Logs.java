@@ -10,7 +10,7 @@ import org.posthouse.cluster.ClusterImage;
 /// holds every member to it.
 final class Logs {
     private final World world;
-    private final SortedMap<String, List<Entry>> committed = new TreeMap<>();
+    private final SortedMap<String, List<RaftEntry>> committed = new TreeMap<>();
     /// In which term each of them was committed.
     private final SortedMap<String, List<Long>> committedIn = new TreeMap<>();
     private final SortedMap<String, SortedMap<Long, Id>> leaders = new TreeMap<>();
@@ -20,7 +20,7 @@ final class Logs {
     }
 
     /// What is committed in a group.
-    List<Entry> committed(String group) {
+    List<RaftEntry> committed(String group) {
         return committed.computeIfAbsent(group, _ -> new ArrayList<>());
     }
 
@@ -33,7 +33,7 @@ final class Logs {
                 Invariant.ONE_LEADER_IN_A_TERM,
                 member.group + ": " + member.self() + " leads in term " + member.disk.term() + ", as " + before
                         + " did");
-        List<Entry> all = committed(member.group);
+        List<RaftEntry> all = committed(member.group);
         for (int index = all.size(); index > 0; index--) {
             // What a later leader committed, one that is elected late need not have: nobody follows it.
             boolean later = committedIn.get(member.group).get(index - 1) >= member.disk.term();
@@ -48,7 +48,7 @@ final class Logs {
 
     /// A member is about to drop an entry and all behind it.
     void truncated(RaftMember member, int index) {
-        List<Entry> all = committed(member.group);
+        List<RaftEntry> all = committed(member.group);
         Violation.unless(
                 index > all.size() || member.disk.at(index) != all.get(index - 1),
                 Invariant.LOGS_AGREE,
@@ -56,8 +56,8 @@ final class Logs {
     }
 
     /// A member takes an entry for committed and is about to apply it.
-    void applied(RaftMember member, int index, Entry entry) {
-        List<Entry> all = committed(member.group);
+    void applied(RaftMember member, int index, RaftEntry entry) {
+        List<RaftEntry> all = committed(member.group);
         if (index <= all.size()) {
             Violation.unless(
                     all.get(index - 1) == entry,
@@ -100,7 +100,7 @@ final class Logs {
         }
     }
 
-    private boolean holds(String group, Id id, int index, Entry entry) {
+    private boolean holds(String group, Id id, int index, RaftEntry entry) {
         SimNode node = world.nodes.get(id.node());
         RaftDisk disk = node == null ? null : node.disk().groups.get(group);
         return disk != null && disk.self.equals(id) && disk.forced() >= index && disk.at(index) == entry;

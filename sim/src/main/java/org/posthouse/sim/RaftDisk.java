@@ -11,7 +11,7 @@ final class RaftDisk {
 
     final Id self;
     private final Config first;
-    private final List<Entry> log = new ArrayList<>();
+    private final List<RaftEntry> log = new ArrayList<>();
     private long term;
     private Optional<Id> vote = Optional.empty();
     private int configAt;
@@ -80,17 +80,17 @@ final class RaftDisk {
         return index == 0 ? 0 : at(index).term;
     }
 
-    Entry at(int index) {
+    RaftEntry at(int index) {
         return log.get(index - 1);
     }
 
-    List<Entry> from(int index, int most) {
+    List<RaftEntry> from(int index, int most) {
         return List.copyOf(log.subList(index - 1, Math.min(log.size(), index - 1 + most)));
     }
 
-    void append(Entry entry) {
+    void append(RaftEntry entry) {
         log.add(entry);
-        if (entry.payload instanceof Entry.Members(Config config)) {
+        if (entry.payload instanceof RaftEntry.Members(Config config)) {
             configAt = log.size();
             wasMember |= config.members().contains(self);
         }
@@ -105,14 +105,14 @@ final class RaftDisk {
     void truncate(int from) {
         log.subList(from - 1, log.size()).clear();
         forced = Math.min(forced, from - 1);
-        while (configAt > log.size() || (configAt > 0 && !(at(configAt).payload instanceof Entry.Members))) {
+        while (configAt > log.size() || (configAt > 0 && !(at(configAt).payload instanceof RaftEntry.Members))) {
             configAt--;
         }
     }
 
     /// The newest configuration in the log, committed or not.
     Config config() {
-        return configAt == 0 ? first : ((Entry.Members) at(configAt).payload).config();
+        return configAt == 0 ? first : ((RaftEntry.Members) at(configAt).payload).config();
     }
 
     /// Index of its entry; 0 for the first.
@@ -125,7 +125,7 @@ final class RaftDisk {
     }
 
     /// The log is on stable storage up to here, if this entry is still in it.
-    void force(int index, Entry entry) {
+    void force(int index, RaftEntry entry) {
         if (index <= last() && at(index) == entry) {
             forced = Math.max(forced, index);
         }
@@ -163,7 +163,7 @@ final class RaftDisk {
     /// Begins anew behind another member's snapshot.
     ///
     /// @param before all entries up to that
-    void beginBehind(List<Entry> before) {
+    void beginBehind(List<RaftEntry> before) {
         log.clear();
         configAt = 0;
         before.forEach(this::append);

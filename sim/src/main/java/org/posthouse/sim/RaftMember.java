@@ -31,7 +31,7 @@ final class RaftMember {
     final SimNode node;
     final String group;
     final RaftDisk disk;
-    private final Replica replica;
+    private final SimStateMachine replica;
     private Optional<Id> leader = Optional.empty();
     private Leadership leading;
     private Ballot ballot;
@@ -60,9 +60,9 @@ final class RaftMember {
 
     /// Entries, or none: then a heartbeat.
     record Append(
-            long term, Id leader, int previous, long previousTerm, List<Entry> entries, int committed, long sent) {}
+            long term, Id leader, int previous, long previousTerm, List<RaftEntry> entries, int committed, long sent) {}
 
-    RaftMember(SimNode node, String group, RaftDisk disk, Replica replica) {
+    RaftMember(SimNode node, String group, RaftDisk disk, SimStateMachine replica) {
         this.world = node.world;
         this.node = node;
         this.group = group;
@@ -397,7 +397,7 @@ final class RaftMember {
         }
         int index = request.previous();
         boolean changed = false;
-        for (Entry entry : request.entries()) {
+        for (RaftEntry entry : request.entries()) {
             index++;
             if (index <= disk.last() && disk.at(index) != entry) {
                 world.logs.truncated(this, index);
@@ -405,7 +405,7 @@ final class RaftMember {
             }
             if (index > disk.last()) {
                 disk.append(entry);
-                changed |= entry.payload instanceof Entry.Members;
+                changed |= entry.payload instanceof RaftEntry.Members;
             }
         }
         int last = index;
@@ -413,7 +413,7 @@ final class RaftMember {
         if (last == 0 || last <= disk.forced() || world.makes(Mistake.ANSWERS_BEFORE_FORCED)) {
             answer(request, term, last);
         } else {
-            Entry newest = disk.at(last);
+            RaftEntry newest = disk.at(last);
             boolean heartbeat = request.entries().isEmpty();
             if (heartbeat) {
                 answer(request, term, Math.min(last, disk.forced()));
@@ -436,7 +436,7 @@ final class RaftMember {
     ///
     /// @param request without entries, its previous one being that of the snapshot
     /// @param before entries up to that
-    void onBeginBehind(Append request, List<Entry> before) {
+    void onBeginBehind(Append request, List<RaftEntry> before) {
         if (request.term() < disk.term() || node.diskHangs() || node.disk().full) {
             return;
         }
@@ -519,7 +519,7 @@ final class RaftMember {
     private void applyAll() {
         while (applied < disk.committed() && !closed) {
             applied++;
-            Entry entry = disk.at(applied);
+            RaftEntry entry = disk.at(applied);
             world.logs.applied(this, applied, entry);
             boolean accepted = replica.apply(applied, entry);
             if (world.witnessed && !disk.witness && (applied + self().hashCode()) % SNAPSHOT_EACH == 0) {

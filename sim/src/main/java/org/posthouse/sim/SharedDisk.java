@@ -38,7 +38,7 @@ final class SharedDisk {
         final long number;
         /// The epoch that it was made of; 0 for none.
         long from;
-        final List<Entry> log = new ArrayList<>();
+        final List<RaftEntry> log = new ArrayList<>();
         /// Whether all of it is there that was in the one before.
         boolean manifest;
         /// Whether somebody has begun to read it, to go on from there: what is written from then on counts for nothing.

@@ -76,12 +76,12 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private Run.Result play(long one, Set<Mistake> made, Story story) {
-        return Run.play(one, Campaign.size(one, nodes, virtualServers, witness), seconds * 1000L, made, story);
+        return Run.play(one, SeedRuns.size(one, nodes, virtualServers, witness), seconds * 1000L, made, story);
     }
 
     private int many(Set<Mistake> made) {
         long begun = System.nanoTime();
-        List<Run.Result> results = Campaign.play(from, seeds, nodes, virtualServers, witness, seconds * 1000L, made);
+        List<Run.Result> results = SeedRuns.play(from, seeds, nodes, virtualServers, witness, seconds * 1000L, made);
         double took = (System.nanoTime() - begun) / 1e9;
         Tally all = new Tally();
         long simulated = 0;

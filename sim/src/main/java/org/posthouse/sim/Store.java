@@ -5,7 +5,7 @@ import org.posthouse.cluster.OpenEpoch;
 
 /// A storage group's replica in one process, as far as ownership goes: the epoch, the gate, and how many writes were
 /// accepted. `Close` is left out: no decision of the cluster's core orders one yet.
-final class Store implements Replica {
+final class Store implements SimStateMachine {
     private final World world;
     private final Agent agent;
     private final String virtualServer;
@@ -39,15 +39,15 @@ final class Store implements Replica {
     }
 
     @Override
-    public boolean apply(int index, Entry entry) {
+    public boolean apply(int index, RaftEntry entry) {
         return switch (entry.payload) {
-            case Entry.Open open -> open(index, entry.term, open);
-            case Entry.Write write -> write(index, write);
-            case Entry.Begin _, Entry.Members _, Entry.Decided _ -> true;
+            case RaftEntry.Open open -> open(index, entry.term, open);
+            case RaftEntry.Write write -> write(index, write);
+            case RaftEntry.Begin _, RaftEntry.Members _, RaftEntry.Decided _ -> true;
         };
     }
 
-    private boolean open(int index, long term, Entry.Open open) {
+    private boolean open(int index, long term, RaftEntry.Open open) {
         epoch = new OpenEpoch(0, index);
         openVersion = open.version();
         boolean leads = term == leadingTerm || world.makes(Mistake.OPENS_WITHOUT_LEADING);
@@ -57,7 +57,7 @@ final class Store implements Replica {
     }
 
     /// Every other entry carries the epoch under which it was proposed.
-    private boolean write(int index, Entry.Write write) {
+    private boolean write(int index, RaftEntry.Write write) {
         boolean accepted = write.epoch().equals(epoch) || world.makes(Mistake.EPOCH_IGNORED);
         if (accepted) {
             writes++;

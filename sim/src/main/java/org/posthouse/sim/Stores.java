@@ -55,18 +55,18 @@ final class Stores {
     }
 
     /// An entry of a storage group is committed.
-    void committed(String virtualServer, int index, Entry entry) {
+    void committed(String virtualServer, int index, RaftEntry entry) {
         Judged now = of(virtualServer);
         switch (entry.payload) {
-            case Entry.Open open -> open(virtualServer, now, index, open);
-            case Entry.Write write -> {
+            case RaftEntry.Open open -> open(virtualServer, now, index, open);
+            case RaftEntry.Write write -> {
                 boolean current = write.epoch().equals(now.epoch);
                 now.verdicts.put(index, current);
                 if (current) {
                     now.accepted.put(write.number(), now.accepted.size() + 1);
                 }
             }
-            case Entry.Begin _, Entry.Members _, Entry.Decided _ -> {}
+            case RaftEntry.Begin _, RaftEntry.Members _, RaftEntry.Decided _ -> {}
         }
     }
 
@@ -92,7 +92,7 @@ final class Stores {
                 by + " opens " + virtualServer + ", which version " + version + " does not permit");
     }
 
-    private void open(String virtualServer, Judged now, int index, Entry.Open open) {
+    private void open(String virtualServer, Judged now, int index, RaftEntry.Open open) {
         checkPermitted(virtualServer, open.by(), open.version());
         SortedMap<String, Long> clocks = new TreeMap<>();
         world.nodes.values().forEach(node -> clocks.put(node.name, node.mono()));

@@ -2,7 +2,7 @@ package org.posthouse.sim;
 
 /// A witness' part in a storage group in one process: it votes and keeps the log, and applies nothing. What
 /// `WitnessReplica` and `WitnessKeeper` are in `replication`.
-final class WitnessLog implements Replica {
+final class WitnessLog implements SimStateMachine {
     /// Longer than so many entries, the log goes up to what one living replica has in a snapshot.
     static final int ENTRIES_MAX = 8;
 
@@ -15,7 +15,7 @@ final class WitnessLog implements Replica {
     }
 
     @Override
-    public boolean apply(int index, Entry entry) {
+    public boolean apply(int index, RaftEntry entry) {
         return true;
     }
 

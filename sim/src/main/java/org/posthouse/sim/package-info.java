@@ -9,7 +9,7 @@
 /// - [org.posthouse.sim.RaftMember], [org.posthouse.sim.Leadership], [org.posthouse.sim.RaftDisk]: Raft as Ratis does
 ///   it, on disks that lose what was not forced. Each node has its own image, and a deposed leader may still believe
 ///   that it leads.
-/// - [org.posthouse.sim.Agent], [org.posthouse.sim.Duties], [org.posthouse.sim.Coordinating],
+/// - [org.posthouse.sim.Agent], [org.posthouse.sim.SimDuties], [org.posthouse.sim.Coordinating],
 ///   [org.posthouse.sim.Hosted], [org.posthouse.sim.Store]: what `agent` and `mailstore` do around the decisions.
 /// - [org.posthouse.sim.Clients], [org.posthouse.sim.Operator], [org.posthouse.sim.Faults]: what comes from outside.
 ///

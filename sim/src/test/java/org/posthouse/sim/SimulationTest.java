@@ -24,7 +24,7 @@ class SimulationTest {
     void whateverHappensTheInvariantsHold() {
         Tally all = new Tally();
         List<String> failed =
-                Campaign.play(0, SEEDS, 0, 0, false, Campaign.MILLIS, EnumSet.noneOf(Mistake.class)).stream()
+                SeedRuns.play(0, SEEDS, 0, 0, false, SeedRuns.MILLIS, EnumSet.noneOf(Mistake.class)).stream()
                         .peek(result -> all.add(result.tally()))
                         .filter(result -> result.failure().isPresent())
                         .map(result -> "./posthouse sim --seed " + result.seed() + ": "
@@ -98,7 +98,7 @@ class SimulationTest {
                 .parallelStream()
                 .anyMatch(seed -> {
                     Optional<Invariant> broken = Run.play(
-                                    seed, size(seed, with), Campaign.MILLIS, EnumSet.of(mistake), new Story(0))
+                                    seed, size(seed, with), SeedRuns.MILLIS, EnumSet.of(mistake), new Story(0))
                             .broken();
                     broken.ifPresent(said::add);
                     return broken.equals(Optional.of(by));
@@ -109,7 +109,7 @@ class SimulationTest {
     }
 
     private static World.Size size(long seed, With with) {
-        return with == With.THREE ? new World.Size(3, 2) : Campaign.size(seed, 0, 0, false);
+        return with == With.THREE ? new World.Size(3, 2) : SeedRuns.size(seed, 0, 0, false);
     }
 
     /// What a seed's cluster must have for a mistake to matter.
@@ -138,7 +138,7 @@ class SimulationTest {
 
     private static List<String> story(long seed) {
         Story story = new Story(100_000);
-        Run.Result result = Run.play(seed, new World.Size(4, 3), Campaign.MILLIS, EnumSet.noneOf(Mistake.class), story);
+        Run.Result result = Run.play(seed, new World.Size(4, 3), SeedRuns.MILLIS, EnumSet.noneOf(Mistake.class), story);
         assertThat(result.failure()).isEmpty();
         return result.story().lines();
     }

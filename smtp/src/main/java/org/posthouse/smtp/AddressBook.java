@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.Redirect;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 
 /// The directory as reception asks it. On a node it is the directory itself, on a front end any node that answers.
 public interface AddressBook {
@@ -14,7 +14,7 @@ public interface AddressBook {
     /// Where mail for an address goes. A negative answer is certain.
     ///
     /// @throws IOException if it cannot be learned now
-    Place locate(String address) throws IOException;
+    RecipientPlace locate(String address) throws IOException;
 
     /// Whether a user may write as an address: mail for it reaches them.
     ///

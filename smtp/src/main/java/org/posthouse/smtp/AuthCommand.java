@@ -3,13 +3,13 @@ package org.posthouse.smtp;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import org.posthouse.login.AccessLog.Result;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Sasl.SaslException;
+import org.posthouse.login.SaslExchange;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.session.CommandReader;
 import org.posthouse.session.LoginGate;
-import org.posthouse.wire.AccessLog.Result;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.Sasl.SaslException;
-import org.posthouse.wire.SaslExchange;
-import org.posthouse.wire.ScramSalt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.posthouse.login.AccessLog;
 import org.posthouse.mailstore.Attributes;
-import org.posthouse.wire.AccessLog;
 import org.posthouse.wire.DotReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ final class DataCommand {
     }
 
     private static Envelope envelope(SmtpSession session) {
-        Transaction transaction = session.transaction();
+        MailTransaction transaction = session.transaction();
         SmtpServer.Surroundings surroundings = session.server().surroundings();
         if (session.user() != null) {
             transaction.attribute(Attributes.NONE.with(Attributes.ACCOUNT, session.user()));
@@ -101,12 +101,12 @@ final class DataCommand {
 
     private static Answer receive(SmtpSession session, Envelope envelope, MessageSink sink) throws IOException {
         sink.trace(TraceHeaders.of(session, envelope));
-        Function<Set<String>, String> missing = session.role() == Role.SUBMISSION
+        Function<Set<String>, String> missing = session.role() == SmtpRole.SUBMISSION
                 ? names ->
                         TraceHeaders.missing(names, envelope, session.options().hostName())
                 : _ -> "";
-        HeaderFilter filter =
-                new HeaderFilter(sink, session.role() == Role.SUBMISSION ? NOT_SUBMITTED : Set.of(SCAN_FIELD), missing);
+        HeaderFilter filter = new HeaderFilter(
+                sink, session.role() == SmtpRole.SUBMISSION ? NOT_SUBMITTED : Set.of(SCAN_FIELD), missing);
         DotReader content = new DotReader(session.in());
         MessageDigest sha256 = Likeness.sha256();
         long most = session.options().sizeBytesMax();
@@ -136,7 +136,7 @@ final class DataCommand {
         if (refusal != null) {
             return refusal;
         }
-        if (session.role() == Role.SUBMISSION) {
+        if (session.role() == SmtpRole.SUBMISSION) {
             Optional<Answer> foreign = Authors.refusal(filter.authors(), session.user(), session.reception());
             if (foreign.isPresent()) {
                 return foreign.get();
@@ -163,7 +163,7 @@ final class DataCommand {
 
     /// LMTP answers for each recipient (RFC 2033 section 4.2); a delivery being all or nothing, all get the same.
     private static void answerEach(SmtpSession session, Envelope envelope, Answer answer) throws IOException {
-        int answers = session.role() == Role.LMTP ? envelope.recipients().size() : 1;
+        int answers = session.role() == SmtpRole.LMTP ? envelope.recipients().size() : 1;
         for (int i = 0; i < answers; i++) {
             session.reply(answer);
         }

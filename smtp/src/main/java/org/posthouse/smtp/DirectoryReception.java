@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +24,7 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
 
     @Override
     public final RecipientAnswer recipient(String user, String address, long declaredSize) {
-        Place place;
+        RecipientPlace place;
         try {
             place = addresses.locate(address);
         } catch (IOException e) {
@@ -32,11 +32,11 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
             return new RecipientAnswer.Refused(NO_DIRECTORY);
         }
         return switch (place) {
-            case Place.Nowhere(Answer answer) -> new RecipientAnswer.Refused(answer);
-            case Place.Local local -> room(local, declaredSize);
-            case Place.Several(List<Place.Local> places) -> several(places, declaredSize);
-            case Place.Outside() when user.isEmpty() -> new RecipientAnswer.Refused(Answer.RELAYING_DENIED);
-            case Place.Outside() -> outside(user, address, declaredSize);
+            case RecipientPlace.Nowhere(Answer answer) -> new RecipientAnswer.Refused(answer);
+            case RecipientPlace.Local local -> room(local, declaredSize);
+            case RecipientPlace.Several(List<RecipientPlace.Local> places) -> several(places, declaredSize);
+            case RecipientPlace.Outside() when user.isEmpty() -> new RecipientAnswer.Refused(Answer.RELAYING_DENIED);
+            case RecipientPlace.Outside() -> outside(user, address, declaredSize);
         };
     }
 
@@ -45,7 +45,7 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
         Optional<String> home = home(user);
         return home.isEmpty()
                 ? new RecipientAnswer.Refused(NO_DIRECTORY)
-                : room(new Place.Local(home.get(), List.of(), List.of(canonical(address))), declaredSize);
+                : room(new RecipientPlace.Local(home.get(), List.of(), List.of(canonical(address))), declaredSize);
     }
 
     /// The local part is its own server's business, upper case included (RFC 5321 section 2.4).
@@ -57,7 +57,7 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
     /// The virtual server of an address' mailboxes; empty if it has none here, or nobody can say now.
     final Optional<String> home(String address) {
         try {
-            return address.isEmpty() || !(addresses.locate(address) instanceof Place.Local local)
+            return address.isEmpty() || !(addresses.locate(address) instanceof RecipientPlace.Local local)
                     ? Optional.empty()
                     : Optional.of(local.virtualServer());
         } catch (IOException e) {
@@ -67,9 +67,9 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
     }
 
     /// All of them or none: the client hears one answer.
-    RecipientAnswer several(List<Place.Local> places, long declaredSize) {
+    RecipientAnswer several(List<RecipientPlace.Local> places, long declaredSize) {
         List<RecipientAnswer.Accepted> all = new ArrayList<>();
-        for (Place.Local place : places) {
+        for (RecipientPlace.Local place : places) {
             switch (room(place, declaredSize)) {
                 case RecipientAnswer.Accepted accepted -> all.add(accepted);
                 case RecipientAnswer other -> {
@@ -82,7 +82,7 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
 
     /// Whether the mailboxes' virtual server can be reached, has room for the message, and sends outside what is to go
     /// there.
-    abstract RecipientAnswer room(Place.Local local, long declaredSize);
+    abstract RecipientAnswer room(RecipientPlace.Local local, long declaredSize);
 
     @Override
     public final Login authenticate(Credentials credentials) {

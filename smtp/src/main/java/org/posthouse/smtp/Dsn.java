@@ -42,7 +42,7 @@ public final class Dsn {
 
     /// The client of LMTP tells senders itself.
     static boolean offered(SmtpSession session) {
-        return session.role() != Role.LMTP;
+        return session.role() != SmtpRole.LMTP;
     }
 
     static Answer malformed(String parameter) {

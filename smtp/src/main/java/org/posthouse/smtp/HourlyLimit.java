@@ -117,9 +117,10 @@ public final class HourlyLimit implements Outgoing {
             return;
         }
         String postmaster = "postmaster@" + Addresses.domain(account);
-        List<Action.Onward> onward = Place.of(Directory.resolve(directory.get(), postmaster)).everybody().stream()
-                .map(name -> new Action.Onward(postmaster, name))
-                .toList();
+        List<Action.Onward> onward =
+                RecipientPlace.of(Directory.resolve(directory.get(), postmaster)).everybody().stream()
+                        .map(name -> new Action.Onward(postmaster, name))
+                        .toList();
         String date = DateTimeFormatter.RFC_1123_DATE_TIME.format(
                 Instant.ofEpochSecond(stamp.seconds()).atOffset(ZoneOffset.UTC));
         byte[] text = NOTICE.formatted(account, limit, Addresses.asciiDomain(account), date, id)

@@ -11,9 +11,9 @@ import java.util.concurrent.Semaphore;
 import org.posthouse.cluster.MailProperty;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.link.Link;
 import org.posthouse.mailauth.BlockLists;
 import org.posthouse.mailauth.Verdicts;
-import org.posthouse.wire.Link;
 
 /// What the checks of mail from other servers share in one process. Each message has a [Screening].
 public final class IncomingChecks {

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.RemoteException;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
+import org.posthouse.link.RemoteException;
 
 /// A node's part in the checks of incoming mail, and how it is asked: it tells the policy, keeps a greylist, and
 /// counts for DMARC reports.

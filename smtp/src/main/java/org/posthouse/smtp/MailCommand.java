@@ -23,7 +23,7 @@ final class MailCommand {
     }
 
     static Answer run(SmtpSession session, String arguments) {
-        if (session.role() == Role.SUBMISSION && session.user() == null) {
+        if (session.role() == SmtpRole.SUBMISSION && session.user() == null) {
             return new Answer(530, "5.7.0", "authentication required");
         }
         if (session.transaction() != null) {
@@ -49,11 +49,11 @@ final class MailCommand {
         if (refusal != null) {
             return refusal;
         }
-        session.transaction(new Transaction(path.get().address(), parameters.size(), parameters.smtpUtf8()));
+        session.transaction(new MailTransaction(path.get().address(), parameters.size(), parameters.smtpUtf8()));
         session.transaction().attribute(parameters.attributes());
         Optional<Answer> screened = session.server()
                 .checks()
-                .filter(_ -> session.role() == Role.RECEIVING)
+                .filter(_ -> session.role() == SmtpRole.RECEIVING)
                 .flatMap(checks -> screen(session, checks));
         screened.ifPresent(_ -> session.transaction(null));
         return screened.orElseGet(() -> new Answer(250, "2.1.0", "sender taken"));
@@ -74,7 +74,7 @@ final class MailCommand {
     }
 
     private static Answer senderRefusal(SmtpSession session, String sender) {
-        if (session.role() != Role.SUBMISSION || sender.isEmpty()) {
+        if (session.role() != SmtpRole.SUBMISSION || sender.isEmpty()) {
             return null;
         }
         try {

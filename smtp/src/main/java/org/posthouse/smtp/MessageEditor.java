@@ -17,8 +17,8 @@ import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimeScanner;
 import org.posthouse.mail.Octets;
-import org.posthouse.scan.Action;
 import org.posthouse.scan.Body;
+import org.posthouse.scan.ScanAction;
 
 /// Marks a message and replaces parts of it. All other bytes stay as they are, and none are copied.
 final class MessageEditor {
@@ -84,7 +84,7 @@ final class MessageEditor {
                 top,
                 FIELD + ": " + treatment.label() + "\r\n"
                         + (Treatment.isSpam(treatment.kind()) ? "X-Spam-Flag: YES\r\n" : "")));
-        if (treatment.action() == Action.SUBJECT) {
+        if (treatment.action() == ScanAction.SUBJECT) {
             edits.addAll(tagSubject(tag, top));
         }
         for (int index : treatment.removed()) {

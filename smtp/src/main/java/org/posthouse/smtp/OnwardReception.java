@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +27,7 @@ final class OnwardReception extends DirectoryReception {
     }
 
     @Override
-    RecipientAnswer room(Place.Local local, long declaredSize) {
+    RecipientAnswer room(RecipientPlace.Local local, long declaredSize) {
         boolean here = local.virtualServer().equals(intake.virtualServer());
         Optional<Answer> refusal = here && local.outside().isEmpty()
                 ? Optional.empty()
@@ -44,7 +44,7 @@ final class OnwardReception extends DirectoryReception {
     }
 
     /// Mail for a virtual server that does not answer waits in the queue.
-    private Optional<Answer> refusalElsewhere(Place.Local local, long size) {
+    private Optional<Answer> refusalElsewhere(RecipientPlace.Local local, long size) {
         Optional<Link> owner = intake.owners().apply(local.virtualServer());
         if (owner.isEmpty() || local.users().isEmpty()) {
             return Optional.empty();

@@ -14,7 +14,7 @@ final class RcptCommand {
     private RcptCommand() {}
 
     static Answer run(SmtpSession session, String arguments) {
-        Transaction transaction = session.transaction();
+        MailTransaction transaction = session.transaction();
         Optional<SmtpPath> path = arguments.regionMatches(true, 0, "TO:", 0, 3)
                 ? SmtpPath.recipient(arguments.substring(3))
                 : Optional.empty();
@@ -72,7 +72,7 @@ final class RcptCommand {
     }
 
     private static Reception.RecipientAnswer recipient(SmtpSession session, String user, String address) {
-        Transaction transaction = session.transaction();
+        MailTransaction transaction = session.transaction();
         Reception.RecipientAnswer answer = session.reception().recipient(user, address, transaction.declaredSize());
         if (answer instanceof Reception.RecipientAnswer.Refused) {
             return answer;

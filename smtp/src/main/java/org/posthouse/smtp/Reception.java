@@ -3,8 +3,8 @@ package org.posthouse.smtp;
 import java.io.IOException;
 import java.util.List;
 import org.posthouse.directory.DirectoryClient;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 
 /// Where a [SmtpServer] puts the mail it receives: the store on the owner ([StoreReception]), or, on a front
 /// end, the owner wherever it is ([RemoteReception]). Used by many sessions at once.

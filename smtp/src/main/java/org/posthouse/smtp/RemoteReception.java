@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.session.OwnerWait;
 import org.posthouse.session.Owners;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /// Promises: whatever fails between here and the owner, the message is handed over again, with the same delivery id
 /// and the same bytes, to whoever owns the virtual server then; so it is delivered once (P2). Only an owner's answer
 /// makes a 250 (P1). A client waits 10 s for an owner at RCPT, and 5 min behind its final dot. Owners are told which
-/// answers were written to clients ([Hearing]), so that they know what clients repeat after a front end's end.
+/// answers were written to clients ([ReplyConfirmations]), so that they know what clients repeat after a front end's
+// end.
 public final class RemoteReception extends DirectoryReception implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReception.class);
     private static final Duration REPORT_WITHIN = Duration.ofSeconds(2);
@@ -31,7 +32,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     private final Owners owners;
     private final SpoolSpace space;
     private final Patience patience;
-    private final Hearing hearing;
+    private final ReplyConfirmations confirmations;
 
     /// How long this side waits.
     ///
@@ -57,7 +58,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
         this.owners = owners;
         this.space = space;
         this.patience = patience;
-        this.hearing = new Hearing(this::report, Hearing.Timing.DEFAULT);
+        this.confirmations = new ReplyConfirmations(this::report, ReplyConfirmations.Timing.DEFAULT);
     }
 
     private void report(String virtualServer, List<Action.Answered> answers) throws IOException {
@@ -70,7 +71,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     /// Tells owners what clients have heard last; the links must still stand.
     @Override
     public void close() {
-        hearing.close();
+        confirmations.close();
     }
 
     /// One try: a result, or an exception that says why there is none.
@@ -97,7 +98,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     }
 
     @Override
-    RecipientAnswer room(Place.Local local, long declaredSize) {
+    RecipientAnswer room(RecipientPlace.Local local, long declaredSize) {
         // Owners of earlier releases know no questions about mail that leaves: then nobody takes any.
         Opening question = new Opening(
                 local.outside().isEmpty() ? DeliverService.RECIPIENT : DeliverService.OUTGOING,
@@ -141,7 +142,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
         return new Sink(whole, space.spool(envelope.deliveryId()));
     }
 
-    private Answer handOver(Envelope envelope, Spool spool, Hearing.Delivery heard, BooleanSupplier hungUp) {
+    private Answer handOver(Envelope envelope, Spool spool, ReplyConfirmations.Delivery heard, BooleanSupplier hungUp) {
         TreeMap<String, String> fields = new TreeMap<>();
         fields.put(DeliverService.CONTENT, heard.likeness().content());
         if (!heard.apart().isEmpty()) {
@@ -263,7 +264,8 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
             if (failure != null) {
                 return Answer.DISK_FULL;
             }
-            Hearing.Delivery heard = hearing.begin(envelope, Likeness.of(envelope.sender(), sha256), hungUp);
+            ReplyConfirmations.Delivery heard =
+                    confirmations.begin(envelope, Likeness.of(envelope.sender(), sha256), hungUp);
             Answer answer = handOver(envelope, spool, heard, hungUp);
             if (answer.positive()) {
                 receipt = heard;

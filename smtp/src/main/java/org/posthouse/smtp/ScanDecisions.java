@@ -76,7 +76,7 @@ final class ScanDecisions {
     private static Treatment parse(String line) {
         String[] fields = line.split("\t", 5);
         return new Treatment(
-                org.posthouse.scan.Action.valueOf(fields[0]), numbers(fields[1]), fields[2], fields[3], fields[4]);
+                org.posthouse.scan.ScanAction.valueOf(fields[0]), numbers(fields[1]), fields[2], fields[3], fields[4]);
     }
 
     private static String text(Stream<Integer> numbers) {

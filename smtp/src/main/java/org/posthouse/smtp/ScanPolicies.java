@@ -18,10 +18,10 @@ import org.posthouse.cluster.ScanRule;
 import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Redirect;
 import org.posthouse.quarantine.Incident;
-import org.posthouse.scan.Action;
 import org.posthouse.scan.Bias;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.Policy;
+import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.WorstCase;
 
 /// Makes scan policies of the cluster's settings and rules.
@@ -96,15 +96,15 @@ public record ScanPolicies(ClusterImage image) {
                 number(MailProperty.SCAN_TIMEOUTS_MAX));
     }
 
-    private <K extends Enum<K>> Map<K, Action> actions(Class<K> kinds, List<ScanRule> rules) {
-        Map<K, Action> actions = new EnumMap<>(kinds);
+    private <K extends Enum<K>> Map<K, ScanAction> actions(Class<K> kinds, List<ScanRule> rules) {
+        Map<K, ScanAction> actions = new EnumMap<>(kinds);
         for (K kind : kinds.getEnumConstants()) {
             String action = rules.stream()
                     .filter(rule -> rule.covers(word(kind)))
                     .findFirst()
                     .map(ScanRule::action)
                     .orElseGet(() -> value(MailProperty.valueOf("SCAN_ON_" + kind.name())));
-            actions.put(kind, Action.valueOf(action.toUpperCase(Locale.ROOT)));
+            actions.put(kind, ScanAction.valueOf(action.toUpperCase(Locale.ROOT)));
         }
         return actions;
     }

@@ -1,10 +1,10 @@
 package org.posthouse.smtp;
 
-import static org.posthouse.scan.Action.DEFER;
-import static org.posthouse.scan.Action.JUNK;
-import static org.posthouse.scan.Action.QUARANTINE;
-import static org.posthouse.scan.Action.REFUSE;
-import static org.posthouse.scan.Action.SUBJECT;
+import static org.posthouse.scan.ScanAction.DEFER;
+import static org.posthouse.scan.ScanAction.JUNK;
+import static org.posthouse.scan.ScanAction.QUARANTINE;
+import static org.posthouse.scan.ScanAction.REFUSE;
+import static org.posthouse.scan.ScanAction.SUBJECT;
 
 import java.io.IOException;
 import java.util.Comparator;

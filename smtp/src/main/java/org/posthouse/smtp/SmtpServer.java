@@ -6,10 +6,10 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.SaslExchange.Mechanisms;
 
 /// The SMTP, submission and LMTP server: one conversation for each [#serve], on the caller's thread.
 public final class SmtpServer {
@@ -57,7 +57,7 @@ public final class SmtpServer {
     /// that the client hears the last answer whatever it has sent behind it.
     ///
     /// @throws IOException if the client went away
-    public void serve(Duplex conversation, Role role, Reception reception) throws IOException {
+    public void serve(Duplex conversation, SmtpRole role, Reception reception) throws IOException {
         new SmtpSession(conversation, role, reception, this).run();
     }
 

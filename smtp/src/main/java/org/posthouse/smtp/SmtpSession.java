@@ -25,10 +25,11 @@ import org.slf4j.LoggerFactory;
 final class SmtpSession {
     private static final Logger LOG = LoggerFactory.getLogger(SmtpSession.class);
     private static final int OUTPUT_BYTES = 4 << 10;
-    /// Longer than most ways to a client and back, shorter than an answer takes to be reported as heard ([Hearing]).
+    /// Longer than most ways to a client and back, shorter than an answer takes to be reported as heard
+    // ([ReplyConfirmations]).
     private static final Duration HANG_UP_PAUSE = Duration.ofMillis(200);
 
-    private final Role role;
+    private final SmtpRole role;
     private final Reception reception;
     private final SmtpServer server;
 
@@ -42,13 +43,13 @@ final class SmtpSession {
     private String user; // canonical address, null before AUTH
     private long generation; // of the user's sessions, at AUTH
     private int failedLogins;
-    private Transaction transaction; // null outside
+    private MailTransaction transaction; // null outside
     private final List<Receipt> unwritten = new ArrayList<>();
     private final List<Receipt> written = new ArrayList<>(); // the client has said nothing since
     private int errors;
     private boolean over;
 
-    SmtpSession(Duplex conversation, Role role, Reception reception, SmtpServer server) {
+    SmtpSession(Duplex conversation, SmtpRole role, Reception reception, SmtpServer server) {
         this.role = role;
         this.reception = reception;
         this.server = server;
@@ -129,7 +130,7 @@ final class SmtpSession {
         }
         Verb verb = known.get();
         if (verb.needs() != Verb.Needs.NOTHING && helloName == null) {
-            return new Answer(503, "5.5.1", "say " + (role == Role.LMTP ? "LHLO" : "EHLO") + " first");
+            return new Answer(503, "5.5.1", "say " + (role == SmtpRole.LMTP ? "LHLO" : "EHLO") + " first");
         }
         if (verb.needs() == Verb.Needs.MAIL && transaction == null) {
             return misplaced(verb, new Answer(503, "5.5.1", "MAIL first"));
@@ -213,7 +214,7 @@ final class SmtpSession {
 
     // What commands use.
 
-    Role role() {
+    SmtpRole role() {
         return role;
     }
 
@@ -279,9 +280,9 @@ final class SmtpSession {
         return new Answer(421, "4.7.0", "you were signed out, log in again");
     }
 
-    /// As the [org.posthouse.wire.AccessLog] calls it.
+    /// As the [org.posthouse.login.AccessLog] calls it.
     String service() {
-        return role == Role.RECEIVING ? "smtp" : role.name().toLowerCase(Locale.ROOT);
+        return role == SmtpRole.RECEIVING ? "smtp" : role.name().toLowerCase(Locale.ROOT);
     }
 
     /// Counts a failed login.
@@ -292,11 +293,11 @@ final class SmtpSession {
     }
 
     /// What MAIL began, or null.
-    Transaction transaction() {
+    MailTransaction transaction() {
         return transaction;
     }
 
-    void transaction(Transaction begun) {
+    void transaction(MailTransaction begun) {
         transaction = begun;
     }
 

@@ -24,7 +24,7 @@ public final class StoreReception extends DirectoryReception implements AutoClos
     private final Quotas quotas;
     private final Outgoing outgoing;
     private final Duration clientRepeats;
-    private final Hearing hearing;
+    private final ReplyConfirmations confirmations;
     private final Supplier<Optional<ServerScanner>> scanner;
 
     /// @param virtualServer whose mailboxes are in the store; for others mail is not taken
@@ -45,7 +45,7 @@ public final class StoreReception extends DirectoryReception implements AutoClos
         this.store = store;
         this.quotas = quotas;
         this.clientRepeats = clientRepeats;
-        this.hearing = new Hearing(this::report, Hearing.Timing.DEFAULT);
+        this.confirmations = new ReplyConfirmations(this::report, ReplyConfirmations.Timing.DEFAULT);
     }
 
     private void report(String to, List<Action.Answered> answers) throws IOException {
@@ -57,7 +57,7 @@ public final class StoreReception extends DirectoryReception implements AutoClos
     }
 
     @Override
-    RecipientAnswer room(Place.Local local, long declaredSize) {
+    RecipientAnswer room(RecipientPlace.Local local, long declaredSize) {
         boolean anywhere = local.users().isEmpty() && local.outside().stream().allMatch(Redirect::is);
         if (!local.virtualServer().equals(virtualServer) && !anywhere) {
             // RFC 5321 section 3.4. A front end would know the way.
@@ -81,8 +81,8 @@ public final class StoreReception extends DirectoryReception implements AutoClos
 
     /// Those here get it at once, the others through the transport queue.
     @Override
-    RecipientAnswer several(List<Place.Local> places, long declaredSize) {
-        List<Place.Local> here = places.stream()
+    RecipientAnswer several(List<RecipientPlace.Local> places, long declaredSize) {
+        List<RecipientPlace.Local> here = places.stream()
                 .filter(place -> place.virtualServer().equals(virtualServer))
                 .toList();
         RecipientAnswer answer = room(here.isEmpty() ? places.getFirst() : here.getFirst(), declaredSize);
@@ -115,7 +115,7 @@ public final class StoreReception extends DirectoryReception implements AutoClos
 
     @Override
     public void close() {
-        hearing.close();
+        confirmations.close();
     }
 
     private final class Sink implements MessageSink {
@@ -146,7 +146,8 @@ public final class StoreReception extends DirectoryReception implements AutoClos
 
         @Override
         public Answer finish(byte[] sha256) {
-            Hearing.Delivery heard = hearing.begin(envelope, Likeness.of(envelope.sender(), sha256), hungUp);
+            ReplyConfirmations.Delivery heard =
+                    confirmations.begin(envelope, Likeness.of(envelope.sender(), sha256), hungUp);
             Action.Likeness likeness =
                     StoreDelivery.likeness(heard.likeness(), envelope.everybody(), heard.apart(), clientRepeats);
             DeliveryHead head = DeliveryHead.of(envelope, 0);

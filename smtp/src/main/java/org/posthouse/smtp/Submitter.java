@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.posthouse.link.Link;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LoginThrottle;
 
 /// Submission for users who logged in by another protocol, on the owner of their mailboxes. It runs the very commands
 /// of SMTP, in two steps: whoever keeps what [#check] has found can repeat [#send] at the next owner, and the message
@@ -114,7 +114,7 @@ public final class Submitter {
                 refused.put(each.address(), answer);
             }
         }
-        Transaction taken = session.transaction();
+        MailTransaction taken = session.transaction();
         return refused.isEmpty()
                 ? new Accepted(taken.sender(), taken.recipients(), taken.attributes())
                 : new RecipientsRefused(refused);
@@ -162,8 +162,8 @@ public final class Submitter {
                 client,
                 new SmtpServer.Surroundings(InstantSource.fixed(time), ZoneOffset.UTC, () -> deliveryId, _ -> {}),
                 message);
-        Transaction transaction =
-                new Transaction(accepted.sender(), 0, accepted.attributes().has(Attributes.SMTPUTF8));
+        MailTransaction transaction =
+                new MailTransaction(accepted.sender(), 0, accepted.attributes().has(Attributes.SMTPUTF8));
         transaction.attribute(accepted.attributes());
         transaction.recipients().addAll(accepted.recipients());
         session.transaction(transaction);
@@ -173,7 +173,7 @@ public final class Submitter {
     private SmtpSession session(Client client, SmtpServer.Surroundings surroundings, InputStream message) {
         SmtpSession session = new SmtpSession(
                 new SubmittedData(client.address(), message),
-                Role.SUBMISSION,
+                SmtpRole.SUBMISSION,
                 reception,
                 new SmtpServer(options, throttle, surroundings));
         session.hello(HELLO, true);

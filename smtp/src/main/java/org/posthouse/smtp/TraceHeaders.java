@@ -64,7 +64,7 @@ final class TraceHeaders {
     private static String protocol(SmtpSession session) {
         boolean utf8 = session.transaction().smtpUtf8();
         String base;
-        if (session.role() == Role.LMTP) {
+        if (session.role() == SmtpRole.LMTP) {
             base = utf8 ? "UTF8LMTP" : "LMTP";
         } else if (utf8) {
             base = "UTF8SMTP";

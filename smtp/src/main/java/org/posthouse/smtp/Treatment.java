@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.quarantine.Incident;
-import org.posthouse.scan.Action;
 import org.posthouse.scan.Finding;
+import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.Verdict;
 
 /// What some recipients of a message get.
 ///
-/// @param action for what is left when parts are removed, so never [Action#REMOVE]
+/// @param action for what is left when parts are removed, so never [ScanAction#REMOVE]
 /// @param removed parts, by their index in [org.posthouse.mail.MimePart#all]
 /// @param kind of the gravest find
 /// @param label for senders and recipients: short, ASCII, and silent about engines and local lists
 /// @param reason for operators
-record Treatment(Action action, List<Integer> removed, String kind, String label, String reason) {
+record Treatment(ScanAction action, List<Integer> removed, String kind, String label, String reason) {
     static final String UNSCANNED = "unscanned";
 
     static Treatment of(Verdict verdict) {
@@ -51,17 +51,17 @@ record Treatment(Action action, List<Integer> removed, String kind, String label
         return kind.equals("spam") || kind.equals("suspect");
     }
 
-    Treatment instead(Action other, String why) {
+    Treatment instead(ScanAction other, String why) {
         return new Treatment(other, List.of(), kind, label, reason + "; " + why);
     }
 
-    Treatment with(Action other, List<Integer> parts) {
+    Treatment with(ScanAction other, List<Integer> parts) {
         return new Treatment(other, parts, kind, label, reason);
     }
 
     /// Empty where there is no incident.
     Optional<Incident.Outcome> outcome() {
-        return switch (removed.isEmpty() ? action : Action.REMOVE) {
+        return switch (removed.isEmpty() ? action : ScanAction.REMOVE) {
             case ACCEPT, DEFER -> Optional.empty();
             case HEADER, SUBJECT -> Optional.of(Incident.Outcome.MARKED);
             case JUNK -> Optional.of(Incident.Outcome.JUNK);
@@ -73,6 +73,6 @@ record Treatment(Action action, List<Integer> removed, String kind, String label
 
     /// For the trace.
     String summary() {
-        return ScanPolicies.word(removed.isEmpty() ? action : Action.REMOVE) + ": " + reason;
+        return ScanPolicies.word(removed.isEmpty() ? action : ScanAction.REMOVE) + ": " + reason;
     }
 }

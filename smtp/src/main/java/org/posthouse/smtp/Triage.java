@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.posthouse.cluster.ScanRule;
 import org.posthouse.quarantine.Incident;
-import org.posthouse.scan.Action;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Policy;
 import org.posthouse.scan.Purpose;
+import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.Verdict;
 import org.posthouse.scan.WatchedEngine;
 import org.posthouse.scan.WorstCase;
@@ -55,22 +55,23 @@ final class Triage {
                 decided.put(own, treatment(verdict, policies.under(own)));
             }
             Treatment treatment = decided.get(own);
-            boolean lacksJunk = treatment.action() == Action.JUNK && direction == Incident.Source.OUTGOING;
-            all.add(lacksJunk ? treatment.with(Action.HEADER, treatment.removed()) : treatment);
+            boolean lacksJunk = treatment.action() == ScanAction.JUNK && direction == Incident.Source.OUTGOING;
+            all.add(lacksJunk ? treatment.with(ScanAction.HEADER, treatment.removed()) : treatment);
         }
-        if (accepted || all.stream().anyMatch(each -> each.action() != Action.REFUSE)) {
+        if (accepted || all.stream().anyMatch(each -> each.action() != ScanAction.REFUSE)) {
             String why = accepted ? "it was accepted already" : "it is not refused for all recipients";
-            all.replaceAll(each -> each.action() == Action.REFUSE ? each.instead(Action.QUARANTINE, why) : each);
+            all.replaceAll(
+                    each -> each.action() == ScanAction.REFUSE ? each.instead(ScanAction.QUARANTINE, why) : each);
         }
         return all;
     }
 
     private Treatment treatment(Verdict verdict, Policy policy) throws IOException {
         Treatment treatment = Treatment.of(verdict.under(policy));
-        if (accepted && treatment.action() == Action.DEFER && Collections.disjoint(verdict.worstCases(), PASSING)) {
-            return treatment.instead(Action.QUARANTINE, "it was accepted already");
+        if (accepted && treatment.action() == ScanAction.DEFER && Collections.disjoint(verdict.worstCases(), PASSING)) {
+            return treatment.instead(ScanAction.QUARANTINE, "it was accepted already");
         }
-        return treatment.action() == Action.REMOVE ? removal(treatment, policy) : treatment;
+        return treatment.action() == ScanAction.REMOVE ? removal(treatment, policy) : treatment;
     }
 
     /// Engines do not say where they found something. So each part is scanned alone, and then what is left.
@@ -80,22 +81,22 @@ final class Triage {
         for (int index : leaves.keySet()) {
             if (leaves.size() > PARTS_MAX
                     || System.nanoTime() - began > policy.timeLimit().toNanos()) {
-                return wanted.instead(Action.QUARANTINE, "scanning each part takes too long");
+                return wanted.instead(ScanAction.QUARANTINE, "scanning each part takes too long");
             }
             Verdict verdict = ofPart(index, leaves.get(index), policy);
             if (!Collections.disjoint(verdict.worstCases(), PASSING)) {
-                return wanted.instead(Action.QUARANTINE, verdict.reason());
+                return wanted.instead(ScanAction.QUARANTINE, verdict.reason());
             }
-            if (verdict.action().compareTo(Action.REMOVE) >= 0) {
+            if (verdict.action().compareTo(ScanAction.REMOVE) >= 0) {
                 bad.add(index);
             }
         }
-        Action rest = bad.isEmpty()
-                ? Action.REMOVE
+        ScanAction rest = bad.isEmpty()
+                ? ScanAction.REMOVE
                 : scanner.scan(editor.without(bad), origin, policy).action();
-        return rest.compareTo(Action.REMOVE) < 0
+        return rest.compareTo(ScanAction.REMOVE) < 0
                 ? wanted.with(rest, List.copyOf(bad))
-                : wanted.instead(Action.QUARANTINE, "removing attachments does not help");
+                : wanted.instead(ScanAction.QUARANTINE, "removing attachments does not help");
     }
 
     private Verdict ofPart(int index, Body part, Policy policy) throws IOException {

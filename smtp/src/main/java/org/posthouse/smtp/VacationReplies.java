@@ -125,13 +125,15 @@ public final class VacationReplies implements Outgoing {
         if (own.isEmpty() || AutomaticMail.is(header) || isOwn(plain, user, sender)) {
             return;
         }
-        Place place = Place.of(Directory.resolve(image, sender));
-        List<String> names = place instanceof Place.Outside ? List.of(sender) : place.everybody();
+        RecipientPlace place = RecipientPlace.of(Directory.resolve(image, sender));
+        List<String> names = place instanceof RecipientPlace.Outside ? List.of(sender) : place.everybody();
         String home = Optional.ofNullable(image.users().get(user))
                 .map(DirectoryImage.User::virtualServer)
                 .orElse("");
-        List<String> here =
-                place instanceof Place.Local local && local.virtualServer().equals(home) ? local.users() : List.of();
+        List<String> here = place instanceof RecipientPlace.Local local
+                        && local.virtualServer().equals(home)
+                ? local.users()
+                : List.of();
         List<Action.Onward> onward = names.stream()
                 .filter(name -> !here.contains(name) && outgoing.refusal(home).isEmpty())
                 .map(name -> new Action.Onward(sender, name))
@@ -168,8 +170,9 @@ public final class VacationReplies implements Outgoing {
         return Addresses.canonical(address)
                 .map(canonical -> Addresses.withoutDetail(Addresses.spelledAsIn(image, canonical)))
                 .filter(image::has)
-                .filter(known ->
-                        Place.of(Directory.resolve(image, known)).everybody().equals(List.of(user)))
+                .filter(known -> RecipientPlace.of(Directory.resolve(image, known))
+                        .everybody()
+                        .equals(List.of(user)))
                 .isPresent();
     }
 

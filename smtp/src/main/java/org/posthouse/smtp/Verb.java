@@ -43,11 +43,11 @@ enum Verb {
     }
 
     /// Whether a server in this role knows it.
-    boolean knownTo(Role role) {
+    boolean knownTo(SmtpRole role) {
         return switch (this) {
-            case EHLO, HELO -> role != Role.LMTP;
-            case LHLO -> role == Role.LMTP;
-            case AUTH -> role == Role.SUBMISSION;
+            case EHLO, HELO -> role != SmtpRole.LMTP;
+            case LHLO -> role == SmtpRole.LMTP;
+            case AUTH -> role == SmtpRole.SUBMISSION;
             case STARTTLS, MAIL, RCPT, DATA, RSET, NOOP, VRFY, HELP, QUIT -> true;
         };
     }

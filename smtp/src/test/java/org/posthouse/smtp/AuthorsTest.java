@@ -29,7 +29,7 @@ class AuthorsTest {
             """)
     void aUserWritesAsThemselvesAlone(String header, String answer) throws IOException {
         RecordingReception reception = new RecordingReception();
-        try (TestServer server = TestServer.of(Role.SUBMISSION, reception);
+        try (TestServer server = TestServer.of(SmtpRole.SUBMISSION, reception);
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("AUTH PLAIN AGFubkBleGFtcGxlLm9yZwBzZWNyZXQ=").expect("235");

@@ -27,6 +27,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkListener;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
@@ -39,16 +49,6 @@ import org.posthouse.replication.LocalLog;
 import org.posthouse.session.Owners;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkListener;
-import org.posthouse.wire.LinkServer;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.PeerIdentity;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
 
 /// The whole way: a client on a socket, a front end's server, a link in mutual TLS, a node's service, a real store.
 @Timeout(120)
@@ -87,7 +87,8 @@ class DeliveryOverLinksTest {
         links.peers(Map.of("node:n1", linkServer.address()));
         space = new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT);
         frontEnd = TestServer.withRandomIds(
-                Role.RECEIVING, new RemoteReception(new OneUser(), owners, space, RemoteReception.Patience.DEFAULT));
+                SmtpRole.RECEIVING,
+                new RemoteReception(new OneUser(), owners, space, RemoteReception.Patience.DEFAULT));
     }
 
     @AfterEach
@@ -111,10 +112,10 @@ class DeliveryOverLinksTest {
 
     private static final class OneUser implements AddressBook {
         @Override
-        public Place locate(String address) {
+        public RecipientPlace locate(String address) {
             return address.equals(USER)
-                    ? new Place.Local("vs1", List.of(USER))
-                    : new Place.Nowhere(Answer.UNKNOWN_USER);
+                    ? new RecipientPlace.Local("vs1", List.of(USER))
+                    : new RecipientPlace.Nowhere(Answer.UNKNOWN_USER);
         }
 
         @Override

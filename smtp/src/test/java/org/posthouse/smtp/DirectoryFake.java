@@ -2,8 +2,8 @@ package org.posthouse.smtp;
 
 import java.util.Optional;
 import org.posthouse.directory.ScramCredential;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 
 /// Users whose password is `secret`, and whose token is `token`.
 final class DirectoryFake {

@@ -13,7 +13,7 @@ class DsnTest {
 
     @Test
     void whatIsMalformedIsRefused() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             assertThat(client.say("EHLO client.example").answer()).contains("DSN");
             for (String bad :
@@ -30,7 +30,7 @@ class DsnTest {
     }
 
     private Envelope sent(String... recipients) throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("MAIL FROM:<a@b.example> ret=hdrs ENVID=Q+3D1 SMTPUTF8").expect("250");

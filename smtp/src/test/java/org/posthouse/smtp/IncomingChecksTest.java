@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.link.Link;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
 import org.posthouse.mailauth.Verdicts;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.testkit.ScriptedNames;
-import org.posthouse.wire.Link;
 
 /// What another server hears, and what is stored of its message.
 class IncomingChecksTest {
@@ -60,7 +60,7 @@ class IncomingChecksTest {
                 counted.add(virtualServer + " " + domain + " " + row);
             }
         };
-        server = TestServer.of(Role.RECEIVING, reception)
+        server = TestServer.of(SmtpRole.RECEIVING, reception)
                 .checking(new IncomingService(cluster, () -> now).checks(spools));
         client = server.connect().say("HELO mx.far.example").expect("250");
     }

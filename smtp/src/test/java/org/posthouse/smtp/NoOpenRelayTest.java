@@ -17,8 +17,8 @@ import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.Domain;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.directory.Directory;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 
 /// Who may send to other domains, tried as a stranger would: on each port, under each name, by each way of writing a
 /// recipient that some server once took for its own.
@@ -40,8 +40,8 @@ class NoOpenRelayTest {
         private final DirectoryImage image = image();
 
         @Override
-        public Place locate(String address) {
-            return Place.of(Directory.resolve(image, address));
+        public RecipientPlace locate(String address) {
+            return RecipientPlace.of(Directory.resolve(image, address));
         }
 
         @Override
@@ -57,7 +57,7 @@ class NoOpenRelayTest {
         }
     };
 
-    private TestServer server(Role role) throws IOException {
+    private TestServer server(SmtpRole role) throws IOException {
         StoreReception reception = new StoreReception(
                 "vs1", store, ADDRESSES, _ -> 0, _ -> Optional.empty(), Duration.ofHours(4), Optional::empty);
         return TestServer.of(role, reception);
@@ -73,7 +73,7 @@ class NoOpenRelayTest {
         "LMTP, ann@example.org",
         "LMTP, ''",
     })
-    void whoHasNotLoggedInSendsToNoOtherDomain(Role role, String sender) throws IOException {
+    void whoHasNotLoggedInSendsToNoOtherDomain(SmtpRole role, String sender) throws IOException {
         List<String> recipients = List.of(
                 "<bob@far.example>",
                 "bob@far.example",
@@ -92,7 +92,7 @@ class NoOpenRelayTest {
                 "<bob>");
         try (TestServer server = server(role);
                 SmtpClient client = server.connect()) {
-            client.say((role == Role.LMTP ? "LHLO" : "EHLO") + " far.example");
+            client.say((role == SmtpRole.LMTP ? "LHLO" : "EHLO") + " far.example");
             client.answer();
             client.say("MAIL FROM:<" + sender + ">").expect("250 ");
             for (String recipient : recipients) {
@@ -108,7 +108,7 @@ class NoOpenRelayTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "AUTH PLAIN AGFubkBleGFtcGxlLm9yZwB3cm9uZw=="})
     void submissionTakesNothingFromStrangers(String attempt) throws IOException {
-        try (TestServer server = server(Role.SUBMISSION);
+        try (TestServer server = server(SmtpRole.SUBMISSION);
                 SmtpClient client = server.connect()) {
             client.say("EHLO far.example");
             client.answer();
@@ -125,7 +125,7 @@ class NoOpenRelayTest {
     @CsvSource({"ann@example.org, 250", "'', 250", "eve@far.example, 553", "bob@example.org, 553"})
     void aUserSendsAnywhereAndOnlyAsThemselves(String sender, String answer) throws IOException {
         String login = Base64.getEncoder().encodeToString(("\0" + ANN + "\0secret").getBytes(StandardCharsets.UTF_8));
-        try (TestServer server = server(Role.SUBMISSION);
+        try (TestServer server = server(SmtpRole.SUBMISSION);
                 SmtpClient client = server.connect()) {
             client.say("EHLO desk.example.org");
             client.answer();

@@ -10,13 +10,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
+import org.posthouse.link.PeerCertificate;
+import org.posthouse.link.RemoteException;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
-import org.posthouse.wire.PeerCertificate;
-import org.posthouse.wire.RemoteException;
 
 /// A link inside one process that fails as told.
 final class PipeLink implements Link {

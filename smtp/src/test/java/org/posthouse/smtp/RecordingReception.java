@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.Attributes;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
 
 /// A reception for `example.org` that keeps what it gets. Users: ann and bob on vs1, cid on vs2, `team` leads to ann
 /// and bob, `full` is over quota, `later` cannot be answered for.

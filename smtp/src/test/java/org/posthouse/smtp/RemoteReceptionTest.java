@@ -29,16 +29,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.posthouse.link.Link;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.login.Secret;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.session.Owners;
 import org.posthouse.smtp.PipeLink.Fault;
 import org.posthouse.smtp.Reception.RecipientAnswer;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
-import org.posthouse.wire.Secret;
 
 /// A front end's reception, with links and owners that fail in every way there is: one message, one delivery.
 @Timeout(60)
@@ -112,17 +112,17 @@ class RemoteReceptionTest {
     private RemoteReception reception(RemoteReception.Patience patience) {
         AddressBook addresses = new AddressBook() {
             @Override
-            public Place locate(String address) throws IOException {
+            public RecipientPlace locate(String address) throws IOException {
                 return switch (address) {
-                    case "ann@example.org" -> new Place.Local("vs1", List.of("ann@example.org"));
-                    case "cid@example.org" -> new Place.Local("vs2", List.of("cid@example.org"));
+                    case "ann@example.org" -> new RecipientPlace.Local("vs1", List.of("ann@example.org"));
+                    case "cid@example.org" -> new RecipientPlace.Local("vs2", List.of("cid@example.org"));
                     case "all@example.org" ->
-                        new Place.Several(List.of(
-                                new Place.Local("vs1", List.of("ann@example.org")),
-                                new Place.Local("vs2", List.of("cid@example.org"))));
+                        new RecipientPlace.Several(List.of(
+                                new RecipientPlace.Local("vs1", List.of("ann@example.org")),
+                                new RecipientPlace.Local("vs2", List.of("cid@example.org"))));
                     case "later@example.org" -> throw new IOException("no node");
-                    case "Eve@Far.Example" -> new Place.Outside();
-                    default -> new Place.Nowhere(Answer.UNKNOWN_USER);
+                    case "Eve@Far.Example" -> new RecipientPlace.Outside();
+                    default -> new RecipientPlace.Nowhere(Answer.UNKNOWN_USER);
                 };
             }
 

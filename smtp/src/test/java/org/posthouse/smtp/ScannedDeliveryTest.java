@@ -55,7 +55,7 @@ import org.posthouse.scan.Finding;
 import org.posthouse.scan.KeptVerdicts;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Purpose;
-import org.posthouse.scan.Report;
+import org.posthouse.scan.ScanReport;
 import org.posthouse.scan.Scanner;
 import org.posthouse.scan.Signatures;
 import org.posthouse.scan.WatchedEngine;
@@ -90,19 +90,19 @@ class ScannedDeliveryTest {
 
     private final class Words implements Engine {
         @Override
-        public Report scan(Body body, Origin origin, Deadline deadline) throws IOException {
+        public ScanReport scan(Body body, Origin origin, Deadline deadline) throws IOException {
             origins.add(origin);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             body.copyTo(bytes::write);
             String text = bytes.toString(UTF_8);
-            return new Report(
+            return new ScanReport(
                     Stream.of(Finding.Kind.values())
                             .filter(kind -> text.contains("!" + kind))
                             .map(kind -> new Finding(kind, "Test"))
                             .toList(),
                     Stream.of(WorstCase.values())
                             .filter(gap -> text.contains("!" + gap))
-                            .map(gap -> new Report.Gap(gap, "10.0.0.1"))
+                            .map(gap -> new ScanReport.Gap(gap, "10.0.0.1"))
                             .toList());
         }
 

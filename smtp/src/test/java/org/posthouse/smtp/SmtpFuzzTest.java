@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.LoginThrottle;
 
 /// Every command in every state, right and damaged: each line gets an answer that is one, nothing breaks, and no
 /// message is taken that nobody ended.
 @Timeout(60)
 class SmtpFuzzTest {
-    private static final List<Role> ROLES = List.of(Role.values());
+    private static final List<SmtpRole> ROLES = List.of(SmtpRole.values());
     private static final List<String> LINES = List.of(
             "EHLO client.example",
             "HELO client.example",
@@ -57,7 +57,7 @@ class SmtpFuzzTest {
         int taken = 0;
         for (int seed = 0; seed < 1500; seed++) {
             Random random = new Random(seed);
-            Role role = ROLES.get(random.nextInt(ROLES.size()));
+            SmtpRole role = ROLES.get(random.nextInt(ROLES.size()));
             RecordingReception reception = new RecordingReception();
             String said = conversation(random);
             ByteArrayOutputStream heard = new ByteArrayOutputStream();

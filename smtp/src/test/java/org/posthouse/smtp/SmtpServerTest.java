@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.link.Authority;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.LoginThrottle;
 import org.posthouse.wire.TlsIdentity;
 
 /// What a transcript cannot say: messages byte for byte, limits, silence, hang-ups, TLS.
@@ -40,7 +40,7 @@ class SmtpServerTest {
 
     @Test
     void anAnswerThatWasWrittenIsHeard() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.raw("\r\nx\r\n.\r\n").expect("250 2.0.0");
             Wait.until("the answer to be heard", () -> reception.fates.equals(List.of("heard")));
@@ -51,7 +51,7 @@ class SmtpServerTest {
 
     @Test
     void aClientThatReadItsAnswerAndHangsUpHasHeard() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception)) {
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception)) {
             try (SmtpClient client = inMessage(server)) {
                 client.raw("\r\nx\r\n.\r\n").expect("250 2.0.0");
             }
@@ -71,7 +71,7 @@ class SmtpServerTest {
                 throw new IllegalStateException(e);
             }
         };
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception)) {
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception)) {
             try (SmtpClient client = inMessage(server)) {
                 client.raw("\r\nx\r\n.\r\n");
                 assertThat(reception.finishing.await(60, TimeUnit.SECONDS)).isTrue();
@@ -84,7 +84,7 @@ class SmtpServerTest {
 
     @Test
     void traceHeadersComeFirstAndTheContentUnchanged() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.raw("Subject: x\r\n\r\n..one\r\n...\r\nü\r\n\r\n.\r\n").expect("250 2.0.0");
             RecordingReception.Received message = reception.messages.getFirst();
@@ -110,7 +110,7 @@ class SmtpServerTest {
 
     @Test
     void anEmptyMessageIsOne() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.say(".").expect("250 2.0.0");
             assertThat(reception.onlyContent()).isEqualTo("\r\n"); // the end of its header
@@ -119,7 +119,7 @@ class SmtpServerTest {
 
     @Test
     void oneMailboxBehindSeveralAddressesGetsOneCopyAndNobodyReadsOfTheOthers() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             client.raw(crLf("""
                     EHLO c.example
@@ -142,7 +142,7 @@ class SmtpServerTest {
 
     @Test
     void manyMessagesInOneGoPipelined() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             for (int i = 0; i < 50; i++) {
@@ -160,7 +160,7 @@ class SmtpServerTest {
     @ParameterizedTest
     @ValueSource(strings = {"a\nb\r\n", "a\rb\r\n", "a\r\r\nb\r\n"})
     void linesThatEndOtherwiseAreTakenForLines(String content) throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.raw("Subject: x\r\n\r\n" + content + ".\r\nNOOP\r\n")
                     .expect("250 2.0.0")
@@ -171,7 +171,7 @@ class SmtpServerTest {
 
     @Test
     void nulIsRefused() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.raw("a\0b\r\n.\r\n").expect("550 5.6.0 NUL");
             assertThat(reception.messages).isEmpty();
@@ -180,7 +180,8 @@ class SmtpServerTest {
 
     @Test
     void tooBigIsToldAfterTheEndAndTheNextMessageIsTaken() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception, TestServer.OPTIONS.sizeBytesMax(100_000));
+        try (TestServer server =
+                        TestServer.of(SmtpRole.RECEIVING, reception, TestServer.OPTIONS.sizeBytesMax(100_000));
                 SmtpClient client = inMessage(server)) {
             String line = "x".repeat(98) + "\r\n";
             client.raw(line.repeat(1000) + "y\r\n.\r\n").expect("552 5.3.4");
@@ -193,7 +194,7 @@ class SmtpServerTest {
 
     @Test
     void whoeverSendsWithoutEndIsCutOff() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception, TestServer.OPTIONS.sizeBytesMax(10_000));
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception, TestServer.OPTIONS.sizeBytesMax(10_000));
                 SmtpClient client = inMessage(server)) {
             client.raw("x".repeat(50_000)).expect("552 5.3.4").expectEnd();
             assertThat(reception.closed.get()).isEqualTo(1);
@@ -202,7 +203,7 @@ class SmtpServerTest {
 
     @Test
     void aLineNeedNotEndForTheMessageToFlow() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.raw("\r\n" + "x".repeat(5_000_000) + "\r\n.\r\n").expect("250 2.0.0");
             assertThat(reception.onlyContent()).hasSize(5_000_004);
@@ -211,7 +212,7 @@ class SmtpServerTest {
 
     @Test
     void recipientsAreLimited() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception, TestServer.OPTIONS.recipientsMax(100));
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception, TestServer.OPTIONS.recipientsMax(100));
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("MAIL FROM:<>").expect("250");
@@ -226,7 +227,7 @@ class SmtpServerTest {
 
     @Test
     void aMessageInCirclesIsRefused() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             client.raw("Received: x\r\n".repeat(101) + "\r\n.\r\n").expect("554 5.4.6");
             client.raw("MAIL FROM:<>\r\nRCPT TO:<ann@example.org>\r\nDATA\r\n");
@@ -238,7 +239,7 @@ class SmtpServerTest {
 
     @Test
     void refusalsOfTheReceptionReachTheClient() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             reception.verdict = Answer.DISK_FULL;
             client.raw("x\r\n.\r\n").expect("452 4.3.1");
@@ -253,7 +254,7 @@ class SmtpServerTest {
 
     @Test
     void aFaultOfOursIsToldAsOne() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = inMessage(server)) {
             reception.verdict = null;
             client.raw("x\r\n.\r\n").expect("421 4.3.0").expectEnd();
@@ -262,7 +263,7 @@ class SmtpServerTest {
 
     @Test
     void tooManyErrorsEndTheConversation() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception, TestServer.OPTIONS.errorsMax(3, 3));
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception, TestServer.OPTIONS.errorsMax(3, 3));
                 SmtpClient client = server.connect()) {
             client.say("WHAT").expect("500").say("IS").expect("500").say("THIS").expect("500");
             client.expect("421 4.7.0").expectEnd();
@@ -273,12 +274,12 @@ class SmtpServerTest {
     void silenceEndsTheConversation() throws IOException {
         Duration brief = Duration.ofMillis(100);
         SmtpOptions options = TestServer.OPTIONS.timeouts(brief, brief);
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception, options);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception, options);
                 SmtpClient idle = server.connect()) {
             idle.expect("421 4.4.2").expectEnd();
         }
         try (TestServer server = TestServer.of(
-                        Role.RECEIVING, reception, TestServer.OPTIONS.timeouts(Duration.ofMinutes(1), brief));
+                        SmtpRole.RECEIVING, reception, TestServer.OPTIONS.timeouts(Duration.ofMinutes(1), brief));
                 SmtpClient inside = inMessage(server)) {
             inside.raw("half a li").expect("421 4.4.2").expectEnd();
             assertThat(reception.messages).isEmpty();
@@ -288,7 +289,7 @@ class SmtpServerTest {
 
     @Test
     void aHangUpInsideAMessageLeavesNothing() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception)) {
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception)) {
             for (String sent : new String[] {"", "half", "x\r\n", "x\r\n.", "x\r\n.\r"}) {
                 try (SmtpClient client = inMessage(server)) {
                     client.raw(sent);
@@ -303,7 +304,7 @@ class SmtpServerTest {
 
     @Test
     void aHangUpInsideACommandIsNoCommand() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception)) {
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception)) {
             try (SmtpClient client = inMessage(server)) {
                 client.raw("x\r\n.\r\nMAIL FROM:<>\r\nRCPT TO:<ann@exam").expect("250");
                 client.expect("250 2.1.0");
@@ -315,7 +316,7 @@ class SmtpServerTest {
 
     @Test
     void aSlowClientIsServedByteByByte() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             client.socket().setTcpNoDelay(true);
             String all = "EHLO c.example\r\nMAIL FROM:<>\r\nRCPT TO:<ann@example.org>\r\nDATA\r\n";
@@ -336,7 +337,7 @@ class SmtpServerTest {
     /// As a script sends it: no header, no name of a host, no brackets.
     @Test
     void aTextAloneBecomesTheBody() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             client.raw("HELO my \"scanner\"\nMAIL FROM:root@host\nRCPT TO:ann@example.org\nDATA\n");
             client.expect("250").expect("250").expect("250").expect("354");
@@ -349,7 +350,7 @@ class SmtpServerTest {
 
     @Test
     void nobodyReadsOfBlindCopies() throws IOException {
-        try (TestServer server = TestServer.of(Role.SUBMISSION, reception);
+        try (TestServer server = TestServer.of(SmtpRole.SUBMISSION, reception);
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("AUTH PLAIN AGFubkBleGFtcGxlLm9yZwBzZWNyZXQ=").expect("235");
@@ -366,7 +367,7 @@ class SmtpServerTest {
 
     @Test
     void submissionAddsWhatIsMissingAndNothingElse() throws IOException {
-        try (TestServer server = TestServer.of(Role.SUBMISSION, reception);
+        try (TestServer server = TestServer.of(SmtpRole.SUBMISSION, reception);
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("AUTH PLAIN AGFubkBleGFtcGxlLm9yZwBzZWNyZXQ=").expect("235");
@@ -392,7 +393,7 @@ class SmtpServerTest {
         LoginThrottle.Limits two = new LoginThrottle.Limits(
                 2, 100, 100, Duration.ofHours(1), Duration.ofMillis(1), Duration.ofMillis(2), 100);
         SmtpOptions options = TestServer.OPTIONS.authInClear(true);
-        try (TestServer server = new TestServer(Role.SUBMISSION, reception, options, Optional.empty(), two);
+        try (TestServer server = new TestServer(SmtpRole.SUBMISSION, reception, options, Optional.empty(), two);
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("AUTH PLAIN AGFubkBleGFtcGxlLm9yZwB3cm9uZw==").expect("535");
@@ -413,7 +414,7 @@ class SmtpServerTest {
     @Test
     void startTlsForgetsWhatWasSaidInClear(@TempDir Path folder) throws Exception {
         try (TestServer server = new TestServer(
-                        Role.SUBMISSION,
+                        SmtpRole.SUBMISSION,
                         reception,
                         TestServer.OPTIONS,
                         Optional.of(identity(folder)),
@@ -445,7 +446,7 @@ class SmtpServerTest {
     @Test
     void commandsInjectedBehindStartTlsAreNotObeyed(@TempDir Path folder) throws Exception {
         try (TestServer server = new TestServer(
-                        Role.RECEIVING,
+                        SmtpRole.RECEIVING,
                         reception,
                         TestServer.OPTIONS,
                         Optional.of(identity(folder)),
@@ -461,7 +462,7 @@ class SmtpServerTest {
 
     @Test
     void theEndOfTheServiceIsToldBetweenCommands() throws IOException {
-        try (TestServer server = TestServer.of(Role.RECEIVING, reception);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, reception);
                 SmtpClient client = server.connect()) {
             client.say("NOOP").expect("250");
             server.listener().close(Duration.ofSeconds(5));

@@ -10,34 +10,35 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.Reception.RecipientAnswer;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
 
 /// Reception on the owner: what the store says, and what the client is told.
 class StoreReceptionTest {
     private static final AddressBook ADDRESSES = new AddressBook() {
         @Override
-        public Place locate(String address) throws IOException {
+        public RecipientPlace locate(String address) throws IOException {
             return switch (address) {
-                case "ann@example.org" -> new Place.Local("vs1", List.of("ann@example.org"));
-                case "team@example.org" -> new Place.Local("vs1", List.of("ann@example.org", "bob@example.org"));
-                case "cid@example.org" -> new Place.Local("vs2", List.of("cid@example.org"));
+                case "ann@example.org" -> new RecipientPlace.Local("vs1", List.of("ann@example.org"));
+                case "team@example.org" ->
+                    new RecipientPlace.Local("vs1", List.of("ann@example.org", "bob@example.org"));
+                case "cid@example.org" -> new RecipientPlace.Local("vs2", List.of("cid@example.org"));
                 case "all@example.org" ->
-                    new Place.Several(List.of(
-                            new Place.Local("vs0", List.of("cid@example.org")),
-                            new Place.Local("vs1", List.of("ann@example.org"))));
+                    new RecipientPlace.Several(List.of(
+                            new RecipientPlace.Local("vs0", List.of("cid@example.org")),
+                            new RecipientPlace.Local("vs1", List.of("ann@example.org"))));
                 case "others@example.org" ->
-                    new Place.Several(List.of(
-                            new Place.Local("vs0", List.of("cid@example.org")),
-                            new Place.Local("vs2", List.of("dan@example.org"))));
-                case "gone@example.org" -> new Place.Nowhere(Answer.USER_DISABLED);
-                case "Eve@Far.Example" -> new Place.Outside();
+                    new RecipientPlace.Several(List.of(
+                            new RecipientPlace.Local("vs0", List.of("cid@example.org")),
+                            new RecipientPlace.Local("vs2", List.of("dan@example.org"))));
+                case "gone@example.org" -> new RecipientPlace.Nowhere(Answer.USER_DISABLED);
+                case "Eve@Far.Example" -> new RecipientPlace.Outside();
                 case "forwarded@example.org" ->
-                    new Place.Local("vs1", List.of("ann@example.org"), List.of("ann@far.example"));
+                    new RecipientPlace.Local("vs1", List.of("ann@example.org"), List.of("ann@far.example"));
                 default -> throw new IOException("no quorum");
             };
         }

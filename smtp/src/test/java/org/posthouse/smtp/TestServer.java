@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.wire.Listener;
-import org.posthouse.wire.LoginThrottle;
 import org.posthouse.wire.ServiceGate;
 import org.posthouse.wire.TlsIdentity;
 
@@ -25,29 +25,33 @@ final class TestServer implements AutoCloseable {
     private final Listener listener;
     private final SmtpServer server;
 
-    static TestServer of(Role role, Reception reception) throws IOException {
+    static TestServer of(SmtpRole role, Reception reception) throws IOException {
         return new TestServer(
                 role, reception, OPTIONS.authInClear(true), Optional.empty(), LoginThrottle.Limits.DEFAULT);
     }
 
-    static TestServer of(Role role, Reception reception, SmtpOptions options) throws IOException {
+    static TestServer of(SmtpRole role, Reception reception, SmtpOptions options) throws IOException {
         return new TestServer(role, reception, options, Optional.empty(), LoginThrottle.Limits.DEFAULT);
     }
 
     /// For a store behind it that knows deliveries by their ids.
-    static TestServer withRandomIds(Role role, Reception reception) throws IOException {
+    static TestServer withRandomIds(SmtpRole role, Reception reception) throws IOException {
         return new TestServer(
                 role, reception, OPTIONS, Optional.empty(), LoginThrottle.Limits.DEFAULT, DeliveryIds::random);
     }
 
     TestServer(
-            Role role, Reception reception, SmtpOptions options, Optional<TlsIdentity> tls, LoginThrottle.Limits logins)
+            SmtpRole role,
+            Reception reception,
+            SmtpOptions options,
+            Optional<TlsIdentity> tls,
+            LoginThrottle.Limits logins)
             throws IOException {
         this(role, reception, options, tls, logins, counting());
     }
 
     private TestServer(
-            Role role,
+            SmtpRole role,
             Reception reception,
             SmtpOptions options,
             Optional<TlsIdentity> tls,

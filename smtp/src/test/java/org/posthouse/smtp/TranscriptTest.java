@@ -234,7 +234,7 @@ class TranscriptTest {
     @MethodSource
     void receiving(String name, String transcript) throws IOException {
         SmtpOptions options = TestServer.OPTIONS.sizeBytesMax(10_000);
-        try (TestServer server = TestServer.of(Role.RECEIVING, new RecordingReception(), options);
+        try (TestServer server = TestServer.of(SmtpRole.RECEIVING, new RecordingReception(), options);
                 SmtpClient client = server.connect()) {
             client.run(transcript);
         }
@@ -346,7 +346,7 @@ class TranscriptTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void submission(String name, String transcript) throws IOException {
-        try (TestServer server = TestServer.of(Role.SUBMISSION, new RecordingReception());
+        try (TestServer server = TestServer.of(SmtpRole.SUBMISSION, new RecordingReception());
                 SmtpClient client = server.connect()) {
             client.run(transcript);
             assertThat(server.pauses)
@@ -393,7 +393,7 @@ class TranscriptTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void lmtp(String name, String transcript) throws IOException {
-        try (TestServer server = TestServer.of(Role.LMTP, new RecordingReception());
+        try (TestServer server = TestServer.of(SmtpRole.LMTP, new RecordingReception());
                 SmtpClient client = server.connect()) {
             client.run(transcript);
         }

@@ -86,13 +86,13 @@ public final class Exim {
     }
 
     /// Serves a site as on the Internet: sends by MX and DANE, signs, and verifies signatures, reverse DNS and HELO.
-    public static void serve(MailSite site) throws IOException {
+    public static void serve(ForeignSite site) throws IOException {
         Host host = site.host();
         // Its user's name is built in; here that is another name of "mail".
         host.shell("for f in passwd group; do"
                 + " sed '/^Debian-exim:/d; /^mail:/{p;s/^mail/Debian-exim/}' /etc/$f >etc/$f; done");
         host.write("verdicts.py", VERDICTS);
         host.write("exim.conf", "SITE = " + site.domain() + "\nFOLDER = " + host.folder() + "\n" + CONFIGURATION);
-        host.serve(MailSite.SUBMISSION_PORT, PROGRAM, "-C", host.folder() + "/exim.conf", "-bdf");
+        host.serve(ForeignSite.SUBMISSION_PORT, PROGRAM, "-C", host.folder() + "/exim.conf", "-bdf");
     }
 }

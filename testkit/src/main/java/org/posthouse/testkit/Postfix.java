@@ -45,7 +45,7 @@ public final class Postfix {
 
     /// Serves a site as on the Internet: sends by MX and DANE, signs and verifies by OpenDKIM, and refuses what
     /// OpenDMARC does.
-    public static void serve(MailSite site) throws IOException {
+    public static void serve(ForeignSite site) throws IOException {
         Host host = site.host();
         String dkim = startDkim(site);
         host.write("opendmarc.conf", """
@@ -56,7 +56,7 @@ public final class Postfix {
         SPFSelfValidate true
         """.formatted(DMARC_PORT, site.exchange()));
         host.serve(DMARC_PORT, "/usr/sbin/opendmarc", "-f", "-c", "opendmarc.conf");
-        start(site, MailSite.SMTP_PORT, mailboxes(site) + """
+        start(site, ForeignSite.SMTP_PORT, mailboxes(site) + """
         smtp_dns_support_level = dnssec
         smtp_tls_security_level = dane
         smtp_tls_loglevel = 1
@@ -68,11 +68,11 @@ public final class Postfix {
         %d inet n - n - - smtpd -o mynetworks=static:all -o smtpd_milters=%s
           -o milter_macro_daemon_name=ORIGINATING
         """.formatted(
-                        MailSite.SUBMISSION_PORT, dkim));
+                        ForeignSite.SUBMISSION_PORT, dkim));
     }
 
     /// Only takes a site's mail, on a port of its own; asks no DNS and sends nothing.
-    public static void receive(MailSite site, int port) throws IOException {
+    public static void receive(ForeignSite site, int port) throws IOException {
         start(site, port, mailboxes(site) + NO_DNS + "default_transport = error\n", "");
     }
 
@@ -82,7 +82,7 @@ public final class Postfix {
     }
 
     /// Like [#receive], behind clamav-milter and Rspamd's proxy. Unix sockets spare them TCP's delays.
-    public static void scan(MailSite site, int port, ScanDaemon clamd, ScanDaemon rspamd) throws IOException {
+    public static void scan(ForeignSite site, int port, ScanDaemon clamd, ScanDaemon rspamd) throws IOException {
         Path milter = site.host().folder().resolve("milter");
         site.host().write("milter.conf", """
         MilterSocket %s
@@ -104,7 +104,7 @@ public final class Postfix {
     /// Passes all mail from loopback on to another port of it; asks no DNS.
     ///
     /// @param signed whether the site's own mail is signed
-    public static void relay(MailSite site, int port, int nextPort, boolean signed) throws IOException {
+    public static void relay(ForeignSite site, int port, int nextPort, boolean signed) throws IOException {
         String milter = signed ? startDkim(site) : "";
         start(site, port, NO_DNS + """
         relayhost = [127.0.0.1]:%d
@@ -117,7 +117,7 @@ public final class Postfix {
     /// On a Unix domain socket: over TCP, Postfix mostly waits for it.
     ///
     /// @return how Postfix names it
-    private static String startDkim(MailSite site) throws IOException {
+    private static String startDkim(ForeignSite site) throws IOException {
         Path socket = site.host().folder().resolve("dkim.sock");
         site.host().write("opendkim.conf", """
         Socket local:%s
@@ -135,7 +135,7 @@ public final class Postfix {
         return "unix:" + socket;
     }
 
-    private static String mailboxes(MailSite site) {
+    private static String mailboxes(ForeignSite site) {
         return """
         virtual_mailbox_domains = %2$s
         virtual_mailbox_base = %1$s/mail
@@ -150,7 +150,7 @@ public final class Postfix {
         """.formatted(site.host().folder(), site.domain());
     }
 
-    private static void start(MailSite site, int port, String settings, String services) throws IOException {
+    private static void start(ForeignSite site, int port, String settings, String services) throws IOException {
         Host host = site.host();
         host.shell("mkdir queue; cp -a /etc/postfix etc");
         host.write("etc/postfix/master.cf", port + " inet n - n - - smtpd\n" + services + SERVICES);

@@ -29,7 +29,7 @@ import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.AddressBook;
 import org.posthouse.smtp.Answer;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.smtp.Trace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ final class Attempt {
     private final Redirects redirects;
     private final Onward onward;
     private final Outside outside;
-    private final Notices notices;
+    private final DeliveryNotices notices;
     private final Function<String, List<DkimKey>> keys;
     private final DigestReplies replies;
     private final Queued message;
@@ -71,7 +71,7 @@ final class Attempt {
             Redirects redirects,
             Onward onward,
             Outside outside,
-            Notices notices,
+            DeliveryNotices notices,
             Function<String, List<DkimKey>> keys,
             DigestReplies replies) {}
 
@@ -145,9 +145,9 @@ final class Attempt {
             }
             String user = redirects.currentAddress(each.user());
             switch (addresses.locate(user)) {
-                case Place.Local local
+                case RecipientPlace.Local local
                 when leadsTo(local, redirect -> redirect.kind() == Redirect.Kind.MIGRATION) -> away.add(each);
-                case Place.Local local
+                case RecipientPlace.Local local
                 when local.users().contains(user)
                         || leadsTo(
                                 local,
@@ -156,18 +156,19 @@ final class Attempt {
                     servers.computeIfAbsent(local.virtualServer(), _ -> new ArrayList<>())
                             .add(each);
                 // The address leads to others by now, and nobody would read a mailbox of its name.
-                case Place.Local _, Place.Several _ ->
+                case RecipientPlace.Local _, RecipientPlace.Several _ ->
                     fail(each, Told.here(550, "5.1.1", "no such user here any more"), false);
-                case Place.Outside() -> away.add(each);
-                case Place.Nowhere(Answer answer) when answer.temporary() -> left.put(each, new Told(answer, ""));
-                case Place.Nowhere(Answer answer) -> fail(each, new Told(answer, ""), false);
+                case RecipientPlace.Outside() -> away.add(each);
+                case RecipientPlace.Nowhere(Answer answer)
+                when answer.temporary() -> left.put(each, new Told(answer, ""));
+                case RecipientPlace.Nowhere(Answer answer) -> fail(each, new Told(answer, ""), false);
             }
         } catch (IOException e) {
             left.put(each, Told.here(451, "4.3.0", "the directory does not say where this is: " + e.getMessage()));
         }
     }
 
-    private static boolean leadsTo(Place.Local place, Predicate<Redirect> wanted) {
+    private static boolean leadsTo(RecipientPlace.Local place, Predicate<Redirect> wanted) {
         return place.outside().stream()
                 .flatMap(name -> Redirect.of(name).stream())
                 .anyMatch(wanted);

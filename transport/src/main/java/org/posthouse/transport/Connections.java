@@ -27,7 +27,7 @@ final class Connections implements AutoCloseable {
 
     private final String queue;
     private final Egress egress;
-    private final Conversation.Times times;
+    private final SmtpConversation.Times times;
     private final Duration pause;
     private final Deadlines deadlines = new Deadlines();
     private final AwaitedAnswers answers = new AwaitedAnswers();
@@ -58,7 +58,7 @@ final class Connections implements AutoCloseable {
         private final HostPermits.Permit permit;
         private final long opened;
         private Dialer.Line line;
-        private Conversation conversation;
+        private SmtpConversation conversation;
         private Optional<HostLimits.Pause> pause = Optional.empty();
         private int messages;
         private long idleSince;
@@ -70,7 +70,7 @@ final class Connections implements AutoCloseable {
             this.opened = opened;
         }
 
-        Conversation conversation() {
+        SmtpConversation conversation() {
             return conversation;
         }
 
@@ -95,7 +95,7 @@ final class Connections implements AutoCloseable {
 
     /// @param queue whose they are
     /// @param pause for which a host is left alone that turns a connection away, or lets it time out
-    Connections(String queue, Egress egress, Conversation.Times times, Duration pause) {
+    Connections(String queue, Egress egress, SmtpConversation.Times times, Duration pause) {
         this.queue = queue;
         this.egress = egress;
         this.times = times;
@@ -103,7 +103,7 @@ final class Connections implements AutoCloseable {
     }
 
     /// From this machine, for a queue that is alone and makes no pauses.
-    Connections(Conversation.Times times) {
+    Connections(SmtpConversation.Times times) {
         this("", Egress.alone(), times, Duration.ZERO);
     }
 
@@ -165,7 +165,7 @@ final class Connections implements AutoCloseable {
                         retried < 0 ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMillis(now() - retried)));
         return switch (permit.verdict()) {
             case HostLimits.Verdict.Granted() -> greeted(new Lent(place, host, permit, now()), name);
-            case HostLimits.Verdict.Paused(Answer answer) -> throw new Conversation.RefusedException(answer);
+            case HostLimits.Verdict.Paused(Answer answer) -> throw new SmtpConversation.RefusedException(answer);
             case HostLimits.Verdict.Busy() -> {
                 host.busyUntil = now() + ASK_EVERY.toNanos();
                 yield null;
@@ -181,7 +181,7 @@ final class Connections implements AutoCloseable {
         try {
             lent.conversation = Handshake.open(dialer, name, lent.place, times, deadlines);
             return lent;
-        } catch (Conversation.RefusedException e) {
+        } catch (SmtpConversation.RefusedException e) {
             turnedAway(lent, e.answer());
             throw e;
         } catch (IOException e) {

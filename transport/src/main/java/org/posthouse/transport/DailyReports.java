@@ -52,7 +52,7 @@ public final class DailyReports {
     /// @param row what happened, as the kind will read it
     public void count(String kind, String domain, String row, long times) {
         tallies.count(
-                new Tallies.Sheet(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC), kind, Route.inAscii(domain)),
+                new Tallies.Sheet(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC), kind, MxRoute.inAscii(domain)),
                 row,
                 times);
     }

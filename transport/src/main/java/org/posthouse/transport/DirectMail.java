@@ -30,7 +30,7 @@ import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.HandOver;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.wire.SocketDeadline;
 
 /// Delivers the cluster's own mail at once and past every queue, with the empty sender. Needs no quorum. Whoever calls
@@ -51,8 +51,9 @@ public record DirectMail(
     ///
     /// @throws IOException if there is nobody
     public Set<String> recipients(String address) throws IOException {
-        Place place = Place.of(Directory.resolve(directory.get(), address));
-        Deque<String> open = new ArrayDeque<>(place instanceof Place.Outside ? List.of(address) : place.everybody());
+        RecipientPlace place = RecipientPlace.of(Directory.resolve(directory.get(), address));
+        Deque<String> open =
+                new ArrayDeque<>(place instanceof RecipientPlace.Outside ? List.of(address) : place.everybody());
         Set<String> found = new TreeSet<>();
         while (!open.isEmpty()) {
             String name = open.remove();
@@ -130,7 +131,7 @@ public record DirectMail(
     private Told transfer(String helo, Connections.Place place, String recipient, OutgoingMessage message) {
         SocketDeadline deadline = new SocketDeadline(PATIENCE);
         try (deadline) {
-            Conversation server = Probe.open(dialer, place, helo, deadline);
+            SmtpConversation server = Probe.open(dialer, place, helo, deadline);
             Answer answer = new Transfer(server, message, _ -> {})
                     .run(List.of(recipient))
                     .get(recipient);

@@ -18,7 +18,7 @@ final class Handshake {
     private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
     private static final int CHALLENGE = 334;
 
-    private final Conversation server;
+    private final SmtpConversation server;
     private final Connections.Place place;
     private final String name;
 
@@ -38,7 +38,7 @@ final class Handshake {
         }
     }
 
-    private Handshake(Conversation server, Connections.Place place, String name) {
+    private Handshake(SmtpConversation server, Connections.Place place, String name) {
         this.server = server;
         this.place = place;
         this.name = name;
@@ -48,14 +48,14 @@ final class Handshake {
     ///
     /// @throws Conversation.RefusedException if the server does not want to talk
     /// @throws TlsException if TLS is required, and not to be had as it must be
-    static Conversation open(
-            Dialer dialer, String name, Connections.Place place, Conversation.Times times, Deadlines deadlines)
+    static SmtpConversation open(
+            Dialer dialer, String name, Connections.Place place, SmtpConversation.Times times, Deadlines deadlines)
             throws IOException {
         Optional<TlsException> broken = Optional.empty();
         while (true) {
             Dialer.Line dialed = dialer.open(place.address(), times.connect());
             try {
-                Conversation server = new Conversation(dialed.socket(), times, deadlines);
+                SmtpConversation server = new SmtpConversation(dialed.socket(), times, deadlines);
                 broken.ifPresent(server::tlsFailure);
                 new Handshake(server, place, dialed.helo().orElse(name)).run(broken.isEmpty());
                 return server;
@@ -92,7 +92,7 @@ final class Handshake {
             } else {
                 fallShort(new TlsException(Result.STARTTLS_NOT_SUPPORTED, "it offers no TLS"));
             }
-        } catch (TlsException | Conversation.RefusedException e) {
+        } catch (TlsException | SmtpConversation.RefusedException e) {
             throw e;
         } catch (IOException e) {
             throw new TlsException(Result.VALIDATION_FAILURE, "TLS fails: " + e.getMessage(), e).from(server.from());
@@ -123,7 +123,7 @@ final class Handshake {
         }
         List<String> offered =
                 List.of(server.parameter("AUTH").toUpperCase(Locale.ROOT).split(" +"));
-        Reply reply;
+        SmtpReply reply;
         if (offered.contains("LOGIN") && !offered.contains("PLAIN")) {
             reply = server.ask("AUTH LOGIN");
             for (String word : List.of(login.user(), login.password())) {

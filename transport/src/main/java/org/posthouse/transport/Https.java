@@ -50,7 +50,7 @@ record Https(Supplier<WayOut> way, MailDns dns, Authorities authorities, int por
         if (uri.getHost() == null || uri.getPort() > 0xFFFF) {
             throw new IOException("no server is named");
         }
-        String host = Route.inAscii(uri.getHost());
+        String host = MxRoute.inAscii(uri.getHost());
         Map<String, String> headers = new TreeMap<>(given);
         headers.put("User-Agent", "Posthouse");
         headers.put("Connection", "close");
@@ -69,7 +69,7 @@ record Https(Supplier<WayOut> way, MailDns dns, Authorities authorities, int por
         WayOut.Connector connector =
                 set.connector(domain).orElseThrow(() -> new IOException("nothing leaves this cluster"));
         IOException last = new IOException(host + " has no address on the Internet");
-        for (InetAddress address : Route.addresses(dns, host).records().stream()
+        for (InetAddress address : MxRoute.addresses(dns, host).records().stream()
                 .filter(each -> set.mayReach(connector, each))
                 .limit(ADDRESSES_MAX)
                 .toList()) {

@@ -8,19 +8,19 @@ import java.io.OutputStream;
 final class MessageData extends OutputStream {
     private static final int LINE_END_BYTES = 2;
 
-    private final Conversation server;
+    private final SmtpConversation server;
     private final boolean chunk;
     private long left;
     private byte before = '\n';
 
-    private MessageData(Conversation server, boolean chunk, long size) {
+    private MessageData(SmtpConversation server, boolean chunk, long size) {
         this.server = server;
         this.chunk = chunk;
         this.left = size - LINE_END_BYTES;
     }
 
     /// @return the line that is still to be said: the dot, or of a chunk the bare line end
-    static String say(Conversation server, OutgoingText.Form form, boolean chunk) throws IOException {
+    static String say(SmtpConversation server, OutgoingText.Form form, boolean chunk) throws IOException {
         if (chunk) {
             server.say("BDAT " + form.size() + " LAST");
         }

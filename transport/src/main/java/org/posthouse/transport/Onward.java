@@ -6,12 +6,12 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.HandOver;
-import org.posthouse.wire.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

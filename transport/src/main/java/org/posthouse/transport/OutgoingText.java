@@ -83,7 +83,7 @@ final class OutgoingText {
         if (fits || header.first("DKIM-Signature") != null) {
             return signed(content, survey);
         }
-        Content converted = new Downgrade(lines, target, Route::inAscii)::writeTo;
+        Content converted = new Downgrade(lines, target, MxRoute::inAscii)::writeTo;
         return signed(converted, survey(converted));
     }
 

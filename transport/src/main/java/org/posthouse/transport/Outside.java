@@ -92,7 +92,7 @@ final class Outside {
 
     /// Tries once.
     Outcome send(OutgoingMessage message, String domain, Progress progress) {
-        return new Try(message, Route.inAscii(domain), progress).run();
+        return new Try(message, MxRoute.inAscii(domain), progress).run();
     }
 
     private final class Try {
@@ -175,7 +175,7 @@ final class Outside {
                     return;
                 } catch (Transfer.BrokenException e) {
                     broken(e, server.place());
-                    if (e.getCause() instanceof Conversation.RefusedException refused) {
+                    if (e.getCause() instanceof SmtpConversation.RefusedException refused) {
                         connections.turnedAway(lent.get(), refused.answer());
                     } else if (!lent.get().lasting()) {
                         noWay(Dialer.LOST);
@@ -228,7 +228,7 @@ final class Outside {
             } catch (Connections.BusyException e) {
                 again = BUSY_FOR;
                 last = Told.here(451, "4.4.5", host + " is busy: " + e.getMessage());
-            } catch (Conversation.RefusedException e) {
+            } catch (SmtpConversation.RefusedException e) {
                 // Whatever it says, it says it to this server and not of the message (RFC 5321 section 3.1).
                 failed(new Told(later(e.answer()), host));
             } catch (Handshake.LoginException e) {
@@ -259,7 +259,7 @@ final class Outside {
         }
 
         private void transfer(Connections.Lent lent, Connections.Place place) throws Transfer.BrokenException {
-            Conversation server = lent.conversation();
+            SmtpConversation server = lent.conversation();
             if (message.insistsOnTls() && !server.offers("REQUIRETLS")) {
                 failed(Told.here(
                         550, "5.7.30", place.host() + " does not promise to pass mail on in TLS (REQUIRETLS)"));
@@ -270,7 +270,7 @@ final class Outside {
                 List<String> turn = others.stream().limit(RECIPIENTS_MAX).toList();
                 Map<String, Answer> answers = new Transfer(server, message, some -> lastByte(lent, some)).run(turn);
                 if (answers.values().stream().anyMatch(Answer::positive)) {
-                    answers.values().removeIf(Reply::tooMany); // they are in the next turn
+                    answers.values().removeIf(SmtpReply::tooMany); // they are in the next turn
                 }
                 answers.keySet().forEach(others::remove);
                 Map<String, Told> taken = note(answers, place);
@@ -304,7 +304,7 @@ final class Outside {
         private void broken(Transfer.BrokenException e, Connections.Place place) {
             String host = place.host();
             note(e.answers(), place);
-            last = e.getCause() instanceof Conversation.RefusedException refused
+            last = e.getCause() instanceof SmtpConversation.RefusedException refused
                     ? new Told(later(refused.answer()), host)
                     : Told.here(451, "4.4.2", "the conversation with " + host + " broke off: " + e.getMessage());
             if (!e.unanswered().isEmpty()) {

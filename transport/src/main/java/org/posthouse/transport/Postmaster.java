@@ -23,7 +23,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.AddressBook;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,8 +52,8 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
     String domain() {
         for (String domain = hostName; domain.contains("."); domain = domain.substring(domain.indexOf('.') + 1)) {
             try {
-                Place place = addresses.locate("postmaster@" + domain);
-                if (place instanceof Place.Local || place instanceof Place.Several) {
+                RecipientPlace place = addresses.locate("postmaster@" + domain);
+                if (place instanceof RecipientPlace.Local || place instanceof RecipientPlace.Several) {
                     return domain;
                 }
             } catch (IOException e) {
@@ -105,7 +105,7 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
         List<String> here = List.of();
         List<String> elsewhere = List.of();
         switch (locate(to)) {
-            case Place.Local local
+            case RecipientPlace.Local local
             when local.virtualServer().equals(virtualServer) -> {
                 // Mail for a public folder goes through the queue, where delivery finds its mailbox.
                 here = local.users().stream()
@@ -115,11 +115,11 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
                         .filter(Predicate.not(here::contains))
                         .toList();
             }
-            case Place.Local local -> elsewhere = local.everybody();
-            case Place.Several several -> elsewhere = several.everybody();
-            case Place.Outside() -> elsewhere = List.of(to);
+            case RecipientPlace.Local local -> elsewhere = local.everybody();
+            case RecipientPlace.Several several -> elsewhere = several.everybody();
+            case RecipientPlace.Outside() -> elsewhere = List.of(to);
 
-            case Place.Nowhere(var answer) -> {
+            case RecipientPlace.Nowhere(var answer) -> {
                 LOG.warn("{} cannot be sent to <{}>: {}", id, to, answer);
                 return Optional.empty();
             }
@@ -145,7 +145,7 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
         }
     }
 
-    private Place locate(String address) {
+    private RecipientPlace locate(String address) {
         try {
             return addresses.locate(address);
         } catch (IOException e) {

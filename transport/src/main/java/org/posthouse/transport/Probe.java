@@ -45,13 +45,13 @@ public final class Probe {
     /// 5.1.10). Any other refusal may be meant for us.
     public static boolean unknown(Dialer dialer, WayOut way, String name, String address) {
         int at = address.lastIndexOf('@') + 1;
-        String domain = Route.inAscii(address.substring(at));
+        String domain = MxRoute.inAscii(address.substring(at));
         String recipient = address.substring(0, at) + domain;
         if (!recipient.matches("[!-~]+") || !(hops(way, name, domain).next() instanceof Hop.Server first)) {
             return false;
         }
         try (SocketDeadline deadline = new SocketDeadline(PATIENCE)) {
-            Conversation server = open(dialer, first.place(), name, deadline);
+            SmtpConversation server = open(dialer, first.place(), name, deadline);
             boolean unknown = server.ask("MAIL FROM:<>").positive()
                     && server.ask("RCPT TO:<" + recipient + ">")
                             .answer()
@@ -65,7 +65,7 @@ public final class Probe {
     }
 
     static Iterator<Hop> hops(WayOut way, String name, String domain) {
-        String ascii = Route.inAscii(domain);
+        String ascii = MxRoute.inAscii(domain);
         Optional<WayOut.Connector> connector;
         try {
             connector = way.connector(ascii);
@@ -76,12 +76,12 @@ public final class Probe {
         if (connector.isEmpty()) {
             return List.<Hop>of(new Hop.Closed(Outside.kept(ascii))).iterator();
         }
-        MailDns dns = new DnsClient(way::nameServers, Conversation.Times.DEFAULT.query());
+        MailDns dns = new DnsClient(way::nameServers, SmtpConversation.Times.DEFAULT.query());
         return new Router(name, dns, Authorities.SYSTEM, _ -> Optional.empty(), (_, _) -> {}, new Random())
                 .hops(ascii, way, connector.get(), Router.Wish.NONE);
     }
 
-    static Conversation open(Dialer dialer, Connections.Place place, String name, SocketDeadline deadline)
+    static SmtpConversation open(Dialer dialer, Connections.Place place, String name, SocketDeadline deadline)
             throws IOException {
         return Handshake.open(
                 (address, _) -> {
@@ -91,7 +91,7 @@ public final class Probe {
                 },
                 name,
                 place,
-                Conversation.Times.DEFAULT,
+                SmtpConversation.Times.DEFAULT,
                 new Deadlines());
     }
 
@@ -100,7 +100,7 @@ public final class Probe {
                 + place.address().getPort() + ") ";
         SocketDeadline deadline = new SocketDeadline(PATIENCE);
         try (deadline) {
-            Conversation server = open(dialer, place, name, deadline);
+            SmtpConversation server = open(dialer, place, name, deadline);
             server.quit();
             String tls = place.manner().tls().proof().equals(Proof.NONE) ? "TLS" : "TLS with a valid certificate";
             return new Step(
@@ -114,7 +114,7 @@ public final class Probe {
             String what =
                     switch (e) {
                         case Handshake.LoginException _ -> "refuses the log-in: ";
-                        case Conversation.RefusedException _ -> "refuses to talk: ";
+                        case SmtpConversation.RefusedException _ -> "refuses to talk: ";
                         case TlsException _ -> "does not have the TLS that is asked for: ";
                         default -> "cannot be reached: ";
                     };

@@ -65,8 +65,8 @@ sealed interface Proof {
         }
 
         private static boolean fits(String shown, String name) {
-            Optional<InetAddress> address = Route.literal(name);
-            return address.isPresent() ? address.equals(Route.literal(shown)) : matches(shown, name);
+            Optional<InetAddress> address = MxRoute.literal(name);
+            return address.isPresent() ? address.equals(MxRoute.literal(shown)) : matches(shown, name);
         }
 
         /// The common name counts only where there is no other (RFC 6125 section 6.4.4).

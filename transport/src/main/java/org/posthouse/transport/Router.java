@@ -63,15 +63,15 @@ record Router(
                     .iterator();
         }
         MailDns.Answer<MailDns.Exchange> heard = dns.exchanges(domain);
-        return switch (Route.of(domain, heard, name, random)) {
-            case Route.None(Answer answer) ->
+        return switch (MxRoute.of(domain, heard, name, random)) {
+            case MxRoute.None(Answer answer) ->
                 List.<Hop>of(new Hop.Closed(new Told(answer, ""))).iterator();
-            case Route.Hosts(List<String> hosts) -> {
+            case MxRoute.Hosts(List<String> hosts) -> {
                 Optional<StsPolicy> sts = wish == Wish.OPTIONAL ? Optional.empty() : policies.apply(domain);
                 Site site = new Site(domain, heard.secure(), sts, way, connector, wish);
                 yield hosts.stream()
                         .limit(HOSTS_MAX)
-                        .flatMap(host -> exchange(site, Route.inAscii(host)))
+                        .flatMap(host -> exchange(site, MxRoute.inAscii(host)))
                         .iterator();
             }
         };
@@ -92,7 +92,7 @@ record Router(
     /// An operator has named it: it may be anywhere, and mail waits while it is nowhere.
     private Stream<Hop> smartHost(InetSocketAddress smartHost, WayOut.Connector connector, Wish wish) {
         String host = smartHost.getHostString();
-        MailDns.Answer<InetAddress> heard = Route.addresses(dns, host.equals("localhost") ? "127.0.0.1" : host);
+        MailDns.Answer<InetAddress> heard = MxRoute.addresses(dns, host.equals("localhost") ? "127.0.0.1" : host);
         if (heard.records().isEmpty()) {
             return unknown(host, heard, new Hop.Closed(451, "4.4.4", "there is no host " + host));
         }
@@ -132,7 +132,7 @@ record Router(
     }
 
     private Stream<Hop> exchange(Site site, String host) {
-        MailDns.Answer<InetAddress> heard = Route.addresses(dns, host);
+        MailDns.Answer<InetAddress> heard = MxRoute.addresses(dns, host);
         List<InetAddress> allowed = heard.records().stream()
                 .filter(address -> site.way.mayReach(site.connector, address))
                 .limit(ADDRESSES_MAX)
@@ -193,7 +193,7 @@ record Router(
         }
         String target = host;
         for (int step = 0; step < ALIASES_MAX && !alias.records().isEmpty(); step++) {
-            target = Route.inAscii(alias.records().getFirst());
+            target = MxRoute.inAscii(alias.records().getFirst());
             alias = dns.alias(target);
         }
         return alias instanceof MailDns.Answer.Failed

@@ -20,7 +20,7 @@ import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The threads that carry out a queue's [Schedule].
+/// The threads that carry out a queue's [DeliverySchedule].
 ///
 /// One reads what is new in the queue, so all of it once when this node becomes its owner, and starts a worker for
 /// each attempt that is due. Another walks through the queue slowly, for what has grown old or was released.
@@ -43,7 +43,7 @@ final class Scheduler implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final Schedule schedule; // under the lock
+    private final DeliverySchedule schedule; // under the lock
     private volatile Reading reading; // null while nothing is to be delivered
     private volatile String trouble = "";
 
@@ -70,7 +70,7 @@ final class Scheduler implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
 
-        this.schedule = new Schedule(settings.within(), settings.beyond(), connections::eachMax, new Random());
+        this.schedule = new DeliverySchedule(settings.within(), settings.beyond(), connections::eachMax, new Random());
         repeat("transport", () -> asOwner(this::readNew));
         repeat("sweep", () -> asOwner(this::sweep));
         repeat("connections", () -> {
@@ -97,10 +97,10 @@ final class Scheduler implements AutoCloseable {
 
     /// Why somebody waits, and for how long.
     QueueView.Recipient seen(Queued message, Action.Onward whom) {
-        Optional<Schedule.Waiting> waiting = locked(() -> schedule.waiting(key(message, whom)));
+        Optional<DeliverySchedule.Waiting> waiting = locked(() -> schedule.waiting(key(message, whom)));
         return QueueView.of(
                 whom,
-                waiting.map(Schedule.Waiting::why),
+                waiting.map(DeliverySchedule.Waiting::why),
                 Duration.ofNanos(waiting.map(known -> known.until() - now()).orElse(0L)));
     }
 
@@ -164,13 +164,13 @@ final class Scheduler implements AutoCloseable {
         });
     }
 
-    private Optional<Schedule.Key> next() {
+    private Optional<DeliverySchedule.Key> next() {
         return locked(() -> reading == null ? Optional.empty() : schedule.next(now()));
     }
 
     private void startWorkers() {
-        for (Optional<Schedule.Key> due = next(); due.isPresent(); due = next()) {
-            Schedule.Key key = due.get();
+        for (Optional<DeliverySchedule.Key> due = next(); due.isPresent(); due = next()) {
+            DeliverySchedule.Key key = due.get();
             Thread.ofVirtual().name("onward-" + key.number()).start(() -> {
                 if (attempt(key)) {
                     startWorkers();
@@ -180,7 +180,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     /// @return false if it failed here, as the next one then would
-    private boolean attempt(Schedule.Key key) {
+    private boolean attempt(DeliverySchedule.Key key) {
         Runnable outcome = () -> schedule.failed(key, Told.here(451, "4.3.0", "it could not be tried"), now());
         try {
             var _ = store.enter();
@@ -205,7 +205,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     /// The message as it is now; empty if it was delivered there, deleted or held meanwhile.
-    private Optional<Queued> current(Schedule.Key key) {
+    private Optional<Queued> current(DeliverySchedule.Key key) {
         return store.queued(key.number() - 1, 1).stream()
                 .filter(found -> !found.notes().held()
                         && found.onward().stream()
@@ -242,7 +242,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     /// Where the domain can be reached, the message's next attempt is its last instead.
-    private void giveUp(Schedule.Key key) {
+    private void giveUp(DeliverySchedule.Key key) {
         locked(() -> schedule.takeUnreachable(key)).ifPresent(why -> {
             try {
                 current(key).ifPresent(message -> deliveries.giveUp(message, key.domain(), why));
@@ -260,7 +260,7 @@ final class Scheduler implements AutoCloseable {
         Map<Action.Onward, Told> late = new LinkedHashMap<>();
         for (Action.Onward each : message.onward()) {
             locked(() -> schedule.waiting(key(message, each)))
-                    .filter(Schedule.Waiting::failed)
+                    .filter(DeliverySchedule.Waiting::failed)
                     .ifPresent(waiting -> late.put(each, waiting.why()));
         }
         if (!late.isEmpty()) {
@@ -268,8 +268,8 @@ final class Scheduler implements AutoCloseable {
         }
     }
 
-    private static Schedule.Key key(Queued message, Action.Onward whom) {
-        return new Schedule.Key(message.number(), QueueView.domain(whom));
+    private static DeliverySchedule.Key key(Queued message, Action.Onward whom) {
+        return new DeliverySchedule.Key(message.number(), QueueView.domain(whom));
     }
 
     private boolean older(Queued message, Duration age) {

@@ -48,7 +48,7 @@ record StsPolicy(Mode mode, List<String> mx, Duration maxAge) {
             String value = line.substring(colon + 1).strip();
             fields.putIfAbsent(name, value);
             if (name.equals("mx") && value.matches("(\\*\\.)?[\\w.-]{1,254}")) {
-                mx.add(Route.inAscii(value));
+                mx.add(MxRoute.inAscii(value));
             }
         }
         String mode = fields.getOrDefault("mode", "");

@@ -20,7 +20,7 @@ final class Transfer {
     private static final Pattern LIMIT = Pattern.compile("[1-9]\\d{0,17}");
     private static final String UNCHANGED = ", and to convert it would break a signature or an address";
 
-    private final Conversation server;
+    private final SmtpConversation server;
     private final OutgoingMessage message;
     private final Consumer<List<String>> lastByte;
     private final Map<String, Answer> answers = new LinkedHashMap<>();
@@ -54,7 +54,7 @@ final class Transfer {
     /// @param server has said what it can
     /// @param lastByte is told for whom, when the message is sent but for its last bytes; what it throws ends the
     ///     transfer, and the server has no message
-    Transfer(Conversation server, OutgoingMessage message, Consumer<List<String>> lastByte) {
+    Transfer(SmtpConversation server, OutgoingMessage message, Consumer<List<String>> lastByte) {
         this.server = server;
         this.message = message;
         this.lastByte = lastByte;
@@ -123,7 +123,7 @@ final class Transfer {
                 server.say("DATA");
             }
         }
-        Reply toSender = reply();
+        SmtpReply toSender = reply();
         if (!toSender.positive()) { // it holds even if the server hangs up now
             recipients.forEach(recipient -> answers.put(recipient, toSender.answer()));
         }
@@ -142,7 +142,7 @@ final class Transfer {
     }
 
     private void note(String recipient, Answer answer) {
-        boolean tooMany = !accepted.isEmpty() && Reply.tooMany(answer);
+        boolean tooMany = !accepted.isEmpty() && SmtpReply.tooMany(answer);
         answers.put(recipient, tooMany ? new Answer(452, "4.5.3", answer.text()) : answer);
         if (answer.positive()) {
             accepted.add(recipient);
@@ -157,14 +157,14 @@ final class Transfer {
             }
             server.say("DATA");
         }
-        Reply go = server.reply(server.times().data()).open();
+        SmtpReply go = server.reply(server.times().data()).open();
         if (go.code() != GO_ON) {
             Answer refusal = go.positive()
                     ? new Answer(451, "4.5.0", "the server there answers DATA with " + go.code())
                     : go.answer();
             accepted.forEach(recipient -> answers.put(recipient, refusal));
         } else if (accepted.isEmpty()) {
-            Reply _ = server.ask("."); // nobody wants it, but it was asked for (RFC 2920 section 3.1)
+            SmtpReply _ = server.ask("."); // nobody wants it, but it was asked for (RFC 2920 section 3.1)
         }
         return go.code() == GO_ON && !accepted.isEmpty();
     }
@@ -174,7 +174,7 @@ final class Transfer {
         lastByte.accept(accepted);
         unanswered.addAll(accepted);
         server.say(last);
-        Reply end = server.reply(server.times().end());
+        SmtpReply end = server.reply(server.times().end());
         if (end.code() / 100 == 3) {
             throw new IOException("it answers the message with " + end.code());
         }
@@ -184,7 +184,7 @@ final class Transfer {
         accepted.forEach(recipient -> answers.put(recipient, answer));
     }
 
-    private Reply reply() throws IOException {
+    private SmtpReply reply() throws IOException {
         return server.reply(server.times().command()).open();
     }
 
@@ -211,6 +211,6 @@ final class Transfer {
         String local = address.substring(0, address.lastIndexOf('@') + 1);
         return Octets.ascii(address) || !Octets.ascii(local)
                 ? address
-                : local + Route.inAscii(address.substring(local.length()));
+                : local + MxRoute.inAscii(address.substring(local.length()));
     }
 }

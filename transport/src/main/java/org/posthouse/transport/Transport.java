@@ -46,7 +46,7 @@ public final class Transport implements AutoCloseable {
             Duration delayAfter,
             Retries.Pauses within,
             Retries.Pauses beyond,
-            Conversation.Times times) {
+            SmtpConversation.Times times) {
         /// 5 days (RFC 5321 section 4.5.4.1), 4 h; 1 s to 5 min inside, 5 min to 4 h outside.
         public static Settings of(String reporter) {
             return new Settings(
@@ -55,7 +55,7 @@ public final class Transport implements AutoCloseable {
                     Duration.ofHours(4),
                     new Retries.Pauses(Duration.ofSeconds(1), Duration.ofMinutes(5)),
                     new Retries.Pauses(Duration.ofMinutes(5), Duration.ofHours(4)),
-                    Conversation.Times.DEFAULT);
+                    SmtpConversation.Times.DEFAULT);
         }
 
         /// With another limit.
@@ -103,7 +103,7 @@ public final class Transport implements AutoCloseable {
                 new Chore("tallies-" + virtualServer, SAVE_EVERY, owner, tallies::save),
                 new Chore("reports-" + virtualServer, LOOK_EVERY, owner, () -> reports.send(owner)),
                 new Chore("mta-sts-" + virtualServer, LOOK_EVERY, owner, () -> policies.renew(owner)));
-        Notices notices = new Notices(postmaster);
+        DeliveryNotices notices = new DeliveryNotices(postmaster);
         Attempt.Tools tools = new Attempt.Tools(
                 store, addresses, redirects, new Onward(store, ways), outside, notices, keys, replies);
         this.scheduler =

@@ -1,10 +1,10 @@
 package org.posthouse.transport;
 
 import java.util.Optional;
+import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.smtp.Outgoing;
 import org.posthouse.smtp.ServerScanner;
-import org.posthouse.wire.Link;
 
 /// Where other virtual servers are.
 public interface Ways {

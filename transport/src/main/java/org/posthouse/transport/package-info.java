@@ -16,6 +16,6 @@
 ///
 /// On disk: nothing of its own; the queue is part of the storage group (`TransportQueue` in `mailstore`).
 ///
-/// Read first: [org.posthouse.transport.Transport], then `Attempt`; for what leaves `Route`, `Outside` and
+/// Read first: [org.posthouse.transport.Transport], then `Attempt`; for what leaves `MxRoute`, `Outside` and
 /// `Transfer`.
 package org.posthouse.transport;

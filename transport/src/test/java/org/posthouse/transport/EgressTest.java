@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.Wait;
@@ -39,8 +39,8 @@ class EgressTest extends TransportFixture {
                 .with("far.example MX 10 mx.far.example.", "mx.far.example A 127.0.0.2")
                 .with("same.example MX 10 mx.same.example.", "mx.same.example A 127.0.0.2");
         server = new ScriptedServer("127.0.0.2", 0, null, (line, turn) -> script.answer(line, turn));
-        places.put(EVE, new Place.Outside());
-        places.put("sam@same.example", new Place.Outside());
+        places.put(EVE, new RecipientPlace.Outside());
+        places.put("sam@same.example", new RecipientPlace.Outside());
         way = new WayOut(new WayOut.Mode.Direct(), server.port(), List.of(names.address()), List.of("127.0.0.0/8"));
         egress = new Egress(this::dial, egress.permits(), () -> 2, () -> 3);
     }
@@ -107,8 +107,9 @@ class EgressTest extends TransportFixture {
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), server.port()),
                 "mx.far.example",
                 new Outside.Manner(Tls.OFFERED, false, Optional.empty()));
-        try (Connections one = new Connections("vs1", egress, Conversation.Times.DEFAULT, Duration.ofHours(1));
-                Connections other = new Connections("vs2", egress, Conversation.Times.DEFAULT, Duration.ofHours(1))) {
+        try (Connections one = new Connections("vs1", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1));
+                Connections other =
+                        new Connections("vs2", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1))) {
             assertThatThrownBy(() -> one.to(place, "us")).hasMessageContaining("not now");
             script = (_, _) -> null;
             assertThatThrownBy(() -> other.to(place, "us")).hasMessageContaining("not now");

@@ -42,7 +42,7 @@ import org.posthouse.mailstore.NewBody;
 import org.posthouse.smtp.Dsn;
 import org.posthouse.smtp.HourlyLimit;
 import org.posthouse.smtp.Outgoing;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.Wait;
@@ -115,7 +115,7 @@ class ForwardingTest extends TransportFixture {
     }
 
     private List<String> leadsTo(String address) throws IOException {
-        return Place.of(directory.orElseThrow().resolve(address)).everybody();
+        return RecipientPlace.of(directory.orElseThrow().resolve(address)).everybody();
     }
 
     private Action.Enqueue message(String sender, String to, String text, Attributes attributes) throws IOException {

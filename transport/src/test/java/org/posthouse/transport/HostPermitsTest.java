@@ -12,15 +12,15 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
 import org.posthouse.smtp.Answer;
 import org.posthouse.testkit.Wait;
-import org.posthouse.wire.Authority;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkServer;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkSettings;
-import org.posthouse.wire.Links;
-import org.posthouse.wire.PeerIdentity;
 
 /// Node n2 asks n1, over a real link.
 @Timeout(120)

@@ -15,7 +15,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.smtp.Answer;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
@@ -36,7 +36,7 @@ class LeavingTest extends TransportFixture {
                 .with("far.example MX 10 mx1.far.example.", "mx1.far.example A 127.0.0.2")
                 .with("dead.example MX 10 mx.dead.example.", "mx.dead.example A 127.0.0.9");
         server = new ScriptedServer("127.0.0.2", 0, null, (line, turn) -> script.answer(line, turn));
-        places.put(EVE, new Place.Outside());
+        places.put(EVE, new RecipientPlace.Outside());
         way = new WayOut(new WayOut.Mode.Direct(), server.port(), List.of(names.address()), List.of("127.0.0.0/8"));
     }
 
@@ -56,7 +56,7 @@ class LeavingTest extends TransportFixture {
 
     @Test
     void whatIsForOthersIsSentOnceAndLeavesTheQueue() {
-        places.put("fay@far.example", new Place.Outside());
+        places.put("fay@far.example", new RecipientPlace.Outside());
         queue("d1", ANN, EVE, CID, "fay@far.example");
         start();
         Wait.until("an empty queue", this::queueEmpty);
@@ -69,7 +69,7 @@ class LeavingTest extends TransportFixture {
     @Test
     void whatLeavesIsSignedNotificationsToo() {
         keys.put("example.org", DkimKey.read("example.org", "s1", RsaKey.encoded()));
-        places.put("gone@example.org", new Place.Nowhere(new Answer(550, "5.1.1", "no such user here")));
+        places.put("gone@example.org", new RecipientPlace.Nowhere(new Answer(550, "5.1.1", "no such user here")));
         queue("d1", EVE, "gone@example.org");
         start();
         Wait.until("word of the failure", () -> server.received.size() == 1);
@@ -126,7 +126,7 @@ class LeavingTest extends TransportFixture {
 
     @Test
     void aSenderOutsideIsToldByMailFromNobody() {
-        places.put("gone@example.org", new Place.Nowhere(new Answer(550, "5.1.1", "no such user here")));
+        places.put("gone@example.org", new RecipientPlace.Nowhere(new Answer(550, "5.1.1", "no such user here")));
         queue("d1", EVE, "gone@example.org");
         start();
         Wait.until("an empty queue", () -> queueEmpty() && !server.received.isEmpty());
@@ -158,7 +158,7 @@ class LeavingTest extends TransportFixture {
 
     @Test
     void aDeadSiteHoldsUpNobody() {
-        places.put("x@dead.example", new Place.Outside());
+        places.put("x@dead.example", new RecipientPlace.Outside());
         for (int i = 0; i < 100; i++) {
             queue("dead" + i, "", "x@dead.example");
         }

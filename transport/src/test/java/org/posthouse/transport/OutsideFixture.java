@@ -29,9 +29,9 @@ import org.posthouse.testkit.ScriptedServer;
 abstract class OutsideFixture {
     static final Duration LONG = Duration.ofSeconds(20);
     static final Duration SHORT = Duration.ofMillis(300);
-    static final Conversation.Times PATIENT = new Conversation.Times(LONG, LONG, LONG, LONG, LONG, LONG);
+    static final SmtpConversation.Times PATIENT = new SmtpConversation.Times(LONG, LONG, LONG, LONG, LONG, LONG);
     /// With DATA and the TLS handshake.
-    static final Conversation.Times HASTY = new Conversation.Times(LONG, LONG, LONG, SHORT, LONG, LONG);
+    static final SmtpConversation.Times HASTY = new SmtpConversation.Times(LONG, LONG, LONG, SHORT, LONG, LONG);
     static final String A = "a@far.example";
     static final String B = "b@far.example";
     static final String C = "c@far.example";
@@ -75,7 +75,7 @@ abstract class OutsideFixture {
         return server;
     }
 
-    Outside outside(Conversation.Times times) {
+    Outside outside(SmtpConversation.Times times) {
         Connections connections = new Connections(times);
         open.add(connections);
         Thread.ofVirtual().start(() -> {

@@ -182,7 +182,7 @@ class OutsideTest extends OutsideFixture {
     @Test
     void aNameServerThatIsSilentIsLater() throws IOException {
         names.failing("far.example", -1);
-        outside = outside(new Conversation.Times(Duration.ofMillis(20), LONG, LONG, LONG, LONG, LONG));
+        outside = outside(new SmtpConversation.Times(Duration.ofMillis(20), LONG, LONG, LONG, LONG, LONG));
         assertThat(status()).isEqualTo("4.4.3");
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.testkit.Wait;
 
 /// What a long queue costs its new owner. No part of `verify`: BENCHMARKS.md has the command.
@@ -22,7 +22,7 @@ class QueueMeasurement extends TransportFixture {
         settings = Transport.Settings.of("vs1.example.org");
         for (int i = 0; i < MESSAGES; i++) {
             String to = "somebody@dead" + i % domains + ".example";
-            places.put(to, new Place.Outside());
+            places.put(to, new RecipientPlace.Outside());
             queue("d" + i, ANN, to);
         }
         queue("last", ANN, CID);

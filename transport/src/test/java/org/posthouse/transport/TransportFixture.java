@@ -19,6 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirects;
+import org.posthouse.link.Link;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -33,10 +36,7 @@ import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.replication.LocalLog;
 import org.posthouse.smtp.AddressBook;
-import org.posthouse.smtp.Place;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.Sasl.Credentials;
-import org.posthouse.wire.ScramSalt;
+import org.posthouse.smtp.RecipientPlace;
 
 /// Two real stores side by side, as if this node owned both virtual servers, one of them now and then.
 abstract class TransportFixture {
@@ -46,12 +46,12 @@ abstract class TransportFixture {
     static final String CID = "cid@example.org"; // on vs2
     private static final Retries.Pauses SHORT = new Retries.Pauses(Duration.ofMillis(1), Duration.ofMillis(20));
     static final Transport.Settings QUICK = new Transport.Settings(
-            "vs1.example.org", Duration.ofDays(4), Duration.ofHours(4), SHORT, SHORT, Conversation.Times.DEFAULT);
+            "vs1.example.org", Duration.ofDays(4), Duration.ofHours(4), SHORT, SHORT, SmtpConversation.Times.DEFAULT);
 
     @TempDir
     Path folder;
 
-    final Map<String, Place> places = new ConcurrentHashMap<>();
+    final Map<String, RecipientPlace> places = new ConcurrentHashMap<>();
     private final List<StorageGroup> groups = new ArrayList<>();
     MailStore vs1;
     MailStore vs2;
@@ -70,8 +70,8 @@ abstract class TransportFixture {
     void begin() {
         vs1 = store("vs1");
         vs2 = store("vs2");
-        places.put(ANN, new Place.Local("vs1", List.of(ANN)));
-        places.put(CID, new Place.Local("vs2", List.of(CID)));
+        places.put(ANN, new RecipientPlace.Local("vs1", List.of(ANN)));
+        places.put(CID, new RecipientPlace.Local("vs2", List.of(CID)));
     }
 
     private MailStore store(String name) {
@@ -91,8 +91,10 @@ abstract class TransportFixture {
     AddressBook addresses() {
         return new AddressBook() {
             @Override
-            public Place locate(String address) throws IOException {
-                Place place = directory.isPresent() ? Place.of(directory.get().resolve(address)) : places.get(address);
+            public RecipientPlace locate(String address) throws IOException {
+                RecipientPlace place = directory.isPresent()
+                        ? RecipientPlace.of(directory.get().resolve(address))
+                        : places.get(address);
                 if (place == null) {
                     throw new IOException("the directory does not answer");
                 }

@@ -12,7 +12,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.smtp.Answer;
-import org.posthouse.smtp.Place;
+import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.testkit.Wait;
 
 /// Mail for mailboxes of this cluster, from the queue of one virtual server.
@@ -57,14 +57,14 @@ class TransportTest extends TransportFixture {
         Wait.until("one message to be left", () -> vs1.queued(0, 10).size() == 1);
         assertThat(vs1.queued(0, 10).getFirst().deliveryId()).isEqualTo("d2");
         assertThat(inbox(vs2, CID)).hasSize(1);
-        places.put(ANN, new Place.Local("vs2", List.of(ANN))); // moved meanwhile
+        places.put(ANN, new RecipientPlace.Local("vs2", List.of(ANN))); // moved meanwhile
         Wait.until("an empty queue", this::queueEmpty);
         assertThat(inbox(vs2, ANN)).hasSize(1);
     }
 
     @Test
     void aMailboxThatIsGoneIsToldToTheSender() {
-        places.put("gone@example.org", new Place.Nowhere(new Answer(550, "5.1.1", "no such user here")));
+        places.put("gone@example.org", new RecipientPlace.Nowhere(new Answer(550, "5.1.1", "no such user here")));
         queue("d1", ANN, CID, "gone@example.org");
         start();
         Wait.until("an empty queue", this::queueEmpty);
@@ -81,7 +81,7 @@ class TransportTest extends TransportFixture {
 
     @Test
     void aSenderElsewhereIsToldThroughTheQueue() {
-        places.put("gone@example.org", new Place.Nowhere(new Answer(550, "5.2.1", "disabled")));
+        places.put("gone@example.org", new RecipientPlace.Nowhere(new Answer(550, "5.2.1", "disabled")));
         queue("d1", CID, "gone@example.org");
         start();
         Wait.until("one message, and an empty queue", () -> inbox(vs2, CID).size() == 1 && queueEmpty());
@@ -90,8 +90,8 @@ class TransportTest extends TransportFixture {
 
     @Test
     void nobodyAndStrangersAreNotTold() {
-        places.put("gone@example.org", new Place.Nowhere(new Answer(550, "5.1.1", "no such user here")));
-        places.put("a@b.example", new Place.Nowhere(new Answer(550, "5.7.1", "relaying denied")));
+        places.put("gone@example.org", new RecipientPlace.Nowhere(new Answer(550, "5.1.1", "no such user here")));
+        places.put("a@b.example", new RecipientPlace.Nowhere(new Answer(550, "5.7.1", "relaying denied")));
         queue("d1", "", "gone@example.org");
         queue("d2", "a@b.example", "gone@example.org");
         start();

@@ -16,13 +16,13 @@ import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Jmap;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.session.Login;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LinkService;
-import org.posthouse.wire.LinkServices;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// A node's side of [JmapRelay]: serves the requests that front ends bring for the virtual servers that it owns, and
 /// tells them whose a cookie is. The HTTP server is built at the first request.

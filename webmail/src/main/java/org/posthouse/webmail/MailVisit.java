@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.posthouse.jmap.Blobs;
-import org.posthouse.jmap.Caller;
 import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.JmapCaller;
 import org.posthouse.mailstore.MailStore;
 
 /// One request of a user whose mail this node owns.
@@ -27,7 +27,7 @@ import org.posthouse.mailstore.MailStore;
 public record MailVisit(
         ServerRequest request,
         ServerResponse response,
-        Caller caller,
+        JmapCaller caller,
         JmapService.Arrival arrival,
         BooleanSupplier signedOut) {
 

@@ -18,7 +18,7 @@ import org.posthouse.frontend.RecentLogins;
 import org.posthouse.frontend.WebCredentials;
 import org.posthouse.frontend.WebCredentials.Authorization;
 import org.posthouse.frontend.WebCredentials.Cookie;
-import org.posthouse.jmap.Caller;
+import org.posthouse.jmap.JmapCaller;
 import org.posthouse.session.Login;
 
 /// Checks the credentials of each request on the owner, by the rules of IMAP's log-ins. A front end's word is not taken
@@ -56,7 +56,7 @@ final class OwnerLogins {
         BooleanSupplier signedOut = () -> login.signedOut(user.user(), user.generation())
                 || (credentials instanceof Cookie(String secret)
                         && sessions.find(secret).isEmpty());
-        Caller caller = new Caller(user.user(), user.store(), HttpServer.client(request));
+        JmapCaller caller = new JmapCaller(user.user(), user.store(), HttpServer.client(request));
         return new MailVisit(request, response, caller, arrival, signedOut);
     }
 

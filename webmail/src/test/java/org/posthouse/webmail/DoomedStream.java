@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.wire.Duplex;
-import org.posthouse.wire.LinkStream;
-import org.posthouse.wire.Opening;
 
 /// The stream of an owner that is lost when it has sent so many bytes.
 final class DoomedStream implements LinkStream {

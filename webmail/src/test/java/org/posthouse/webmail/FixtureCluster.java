@@ -25,11 +25,11 @@ import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.link.Link;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.Login;
-import org.posthouse.wire.Link;
-import org.posthouse.wire.LoginThrottle;
-import org.posthouse.wire.ScramSalt;
 
 /// The cluster group of a [WebFixture]: an image with the real decisions, the directory on it, and who is signed in.
 public final class FixtureCluster implements ClusterView, Sealing {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.posthouse.wire.Authority;
+import org.posthouse.link.Authority;
 import org.posthouse.wire.Pem;
 
 /// A test's web server on a free port of 127.0.0.1.

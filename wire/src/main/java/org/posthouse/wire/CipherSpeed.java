@@ -18,7 +18,7 @@ public final class CipherSpeed {
     }
 
     /// Cipher suites with the fast ones first, else in the order given. The end that accepts a connection decides.
-    static String[] fastestFirst(String... suites) {
+    public static String[] fastestFirst(String... suites) {
         Comparator<String> slowLast = Comparator.comparing((String suite) -> suite.contains("CHACHA20") == AES_IS_FAST);
         return Arrays.stream(suites).sorted(slowLast).toArray(String[]::new);
     }

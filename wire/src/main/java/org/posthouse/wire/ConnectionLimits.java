@@ -9,7 +9,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /// Counts connections, in all and by client address. An IPv6 client is counted by its /64, of which a customer
 /// commonly has a whole one.
-final class ConnectionLimits {
+public final class ConnectionLimits {
     /// What stands in the way of one more connection.
     enum Verdict {
         ADMITTED,
@@ -111,8 +111,8 @@ final class ConnectionLimits {
     }
 
     /// A client's network as far as limits go: an IPv4 address, or the first half of an IPv6 address.
-    record Key(long high, boolean v6) {
-        static Key of(InetAddress address) {
+    public record Key(long high, boolean v6) {
+        public static Key of(InetAddress address) {
             byte[] bytes = address.getAddress();
             boolean v6 = address instanceof Inet6Address && !address.isLoopbackAddress();
             long high = 0;

@@ -68,7 +68,7 @@ public final class Pem {
     /// All certificates of a file, in its order.
     ///
     /// @throws IOException if the file cannot be read or holds none, or something else than certificates
-    static List<X509Certificate> certificates(Path file) throws IOException {
+    public static List<X509Certificate> certificates(Path file) throws IOException {
         return certificates(
                 new String(TextFile.utf8(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1), file.toString());
     }
@@ -102,7 +102,7 @@ public final class Pem {
     /// The elliptic-curve key of a PKCS#8 file.
     ///
     /// @throws IOException if the file cannot be read or holds none
-    static PrivateKey privateKey(Path file) throws IOException {
+    public static PrivateKey privateKey(Path file) throws IOException {
         String text = new String(TextFile.utf8(Files.readAllBytes(file)), StandardCharsets.US_ASCII);
         String begin = "-----BEGIN PRIVATE KEY-----";
         int start = text.indexOf(begin);

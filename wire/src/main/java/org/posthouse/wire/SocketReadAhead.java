@@ -12,7 +12,7 @@ import java.net.SocketImpl;
 /// A connected socket as TLS is layered over it, of which what is there is read at once. The JDK's TLS reads the five
 /// bytes of a record's header by themselves, and then the record: twice as many system calls as are needed for a short
 /// one, and eight times as many where much comes.
-final class SocketReadAhead extends Socket {
+public final class SocketReadAhead extends Socket {
     private static final int LINK_BYTES = 64 << 10;
 
     private final Socket below;
@@ -28,7 +28,7 @@ final class SocketReadAhead extends Socket {
     }
 
     /// Over the socket of a link, where much may come at any time.
-    static SocketReadAhead ofLink(Socket below) throws IOException {
+    public static SocketReadAhead ofLink(Socket below) throws IOException {
         return new SocketReadAhead(below, below.getInputStream(), LINK_BYTES, LINK_BYTES);
     }
 

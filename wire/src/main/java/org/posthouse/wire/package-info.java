@@ -1,24 +1,10 @@
-/// Connections, of two sorts. *Listeners* for mail clients: sockets, TLS, line and literal readers, SASL, limits.
-/// *Links* between the processes of a cluster: few standing mutual-TLS connections that carry streams with flow
-/// control, calls and notices.
+/// Bytes to and from the world outside the cluster: listeners for clients with their limits, TLS and its files, line
+/// and literal readers, an HTTP client, and addresses that a process holds on an interface.
 ///
-/// On disk: what [org.posthouse.wire.Authority] writes. The authority's folder holds `ca.pem` and `ca.key` (which
-/// only whoever issues certificates needs); a process's TLS folder holds `peer.key`, `peer.pem` and `ca.pem`
-/// ([org.posthouse.wire.PeerIdentity]). All PEM, mode 0600, written whole or not at all.
+/// On disk: nothing of its own. [Pem] writes keys and certificates with mode 0600, whole or not at all.
 ///
-/// Certificates are good for a year and are renewed after eight months ([org.posthouse.wire.Renewal]) where the
-/// authority's key is: in the folder `ca/` beside a running node, or nowhere until somebody puts it there. No key is
-/// handed to other nodes or into the image, encrypted or not: an evicted node, or a stolen disk, could then issue
-/// itself any name, and eviction would mean nothing. A renewed certificate has the key and the names of the one
-/// before, so whoever asks can gain nothing but time, and who is refused gets none. The price: while no node has
-/// `ca/`, nobody renews; there are four months to notice, `status` counts them, and `ca/` heals also what has
-/// ended.
+/// Promises: every read and write has a deadline, and every line a limit. A client that takes nothing holds up
+/// nobody else.
 ///
-/// Promises: a peer's name is what its certificate says, and a kind of service is used by the peers that may use
-/// it. A slow reader of one stream stops its writer and nobody else. A sign of life never waits behind bulk. A
-/// silent peer is given up after two seconds; a pause of this process is not taken for silence of the others.
-///
-/// Read first: [org.posthouse.wire.Duplex] and [org.posthouse.wire.Listener] for clients;
-/// [org.posthouse.wire.Link], [org.posthouse.wire.Links] and [org.posthouse.wire.LinkServer] for peers, then
-/// `LinkConnection`, where it happens.
+/// Read first: [Duplex], [Listener], [WireReader].
 package org.posthouse.wire;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.TrustingAnybody;
 import org.posthouse.testkit.Wait;
 
 /// Listeners over real sockets.
@@ -251,7 +252,7 @@ class ListenerTest {
             }
         });
         Socket plain = connect(listener);
-        SSLSocket socket = (SSLSocket) TestIdentity.trusting().createSocket(plain, "localhost", 0, true);
+        SSLSocket socket = (SSLSocket) TrustingAnybody.sockets().createSocket(plain, "localhost", 0, true);
         socket.startHandshake();
         assertThat(failure.get(60, TimeUnit.SECONDS)).isNotNull();
         awaitConnections(listener, 0);
@@ -260,7 +261,7 @@ class ListenerTest {
     @Test
     void implicitTlsAndFarewellInIt() throws Exception {
         Listener listener = open(withTls(true), ListenerTest::echo);
-        SSLSocket socket = (SSLSocket) TestIdentity.trusting().createSocket(connect(listener), "localhost", 0, true);
+        SSLSocket socket = (SSLSocket) TrustingAnybody.sockets().createSocket(connect(listener), "localhost", 0, true);
         BufferedReader in = reader(socket);
         assertThat(in.readLine()).isEqualTo("hello");
         say(socket, "there\r\n");
@@ -285,7 +286,7 @@ class ListenerTest {
         for (boolean tls : List.of(false, true)) {
             Listener listener = open(withTls(tls), ListenerTest::giveUpSoon);
             Socket plain = connect(listener);
-            Socket socket = tls ? TestIdentity.trusting().createSocket(plain, "localhost", 0, true) : plain;
+            Socket socket = tls ? TrustingAnybody.sockets().createSocket(plain, "localhost", 0, true) : plain;
             BufferedReader in = reader(socket);
             assertThat(in.readLine()).isEqualTo("hello");
             assertThat(in.readLine()).isEqualTo("too slow");
@@ -302,7 +303,7 @@ class ListenerTest {
             assertThat(before.readLine()).isEqualTo("hello");
             say(plain, "starttls\r\n");
             assertThat(before.readLine()).isEqualTo("go");
-            SSLSocket socket = (SSLSocket) TestIdentity.trusting().createSocket(plain, "localhost", 0, true);
+            SSLSocket socket = (SSLSocket) TrustingAnybody.sockets().createSocket(plain, "localhost", 0, true);
             socket.setEnabledProtocols(new String[] {protocol});
             BufferedReader in = reader(socket);
             assertThat(in.readLine()).isEqualTo("hello");
@@ -348,7 +349,7 @@ class ListenerTest {
         });
         for (int i = 0; i < 5; i++) {
             Socket plain = connect(listener);
-            SSLSocket socket = (SSLSocket) TestIdentity.trusting().createSocket(plain, "localhost", 0, true);
+            SSLSocket socket = (SSLSocket) TrustingAnybody.sockets().createSocket(plain, "localhost", 0, true);
             say(socket, "a\r\n" + "x".repeat(100_000));
             BufferedReader in = reader(socket);
             assertThat(in.readLine()).isEqualTo("enough");

@@ -1,0 +1,108 @@
+package org.posthouse.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.link.Link;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The snapshots that a job holds. Each has all that was acknowledged when it was asked for.
+final class HeldSnapshots implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(HeldSnapshots.class);
+
+    private final BackupHost host;
+    private final Map<String, StoreSnapshot> held = new ConcurrentSkipListMap<>();
+
+    HeldSnapshots(BackupHost host) {
+        this.host = host;
+    }
+
+    /// Of all virtual servers at once, since mail travels between them.
+    Map<String, StoreSnapshot> all() throws IOException {
+        List<Future<StoreSnapshot>> taken = new ArrayList<>();
+        try (var threads = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().daemon().name("backup-snapshot").factory())) {
+            host.newest().virtualServers().keySet().forEach(group -> taken.add(threads.submit(() -> of(group))));
+        }
+        for (Future<StoreSnapshot> each : taken) {
+            if (each.state() == Future.State.FAILED) {
+                throw new IOException(ResultDraft.reason(each.exceptionNow()), each.exceptionNow());
+            }
+        }
+        return held;
+    }
+
+    /// Taken when it is first asked for.
+    StoreSnapshot of(String group) throws IOException {
+        if (!held.containsKey(group)) {
+            held.put(group, take(group));
+        }
+        return held.get(group);
+    }
+
+    private StoreSnapshot take(String group) throws IOException {
+        ClusterImage image = host.image();
+        VirtualServer server = image.virtualServers().get(group);
+        String owner = server.permission().owner();
+        List<String> nodes = Stream.concat(
+                        server.replicas().replicas().stream().map(each -> each.node()), Stream.of(owner))
+                .distinct()
+                .sorted(Comparator.comparing((String node) -> node.equals(owner))
+                        .thenComparing(node -> !node.equals(host.node())))
+                .toList();
+        SnapshotService here = new SnapshotService(host);
+        Map<String, Long> applied = new LinkedHashMap<>();
+        String failure = "";
+        for (String node : nodes) {
+            try {
+                applied.put(
+                        node,
+                        node.equals(host.node()) ? here.applied(group) : RemoteSnapshot.applied(link(node), group));
+            } catch (IOException e) {
+                failure = node + ": " + ResultDraft.reason(e);
+            }
+        }
+        if (applied.containsKey(owner) || applied.size() > nodes.size() / 2) { // a minority may be far behind
+            long least = Collections.max(applied.values());
+            for (String node : applied.keySet()) {
+                try {
+                    StoreSnapshot snapshot = node.equals(host.node())
+                            ? here.take(group, least)
+                            : new RemoteSnapshot(link(node), group, least);
+                    LOG.info("{}: reading the replica on {}; the owner is {}", group, node, owner);
+                    return snapshot;
+                } catch (IOException | StoreException e) {
+                    failure = node + ": " + ResultDraft.reason(e);
+                }
+            }
+        }
+        throw new IOException(
+                "no current replica of " + image.names().getOrDefault(group, group) + " can be read (" + failure + ")");
+    }
+
+    private Link link(String node) throws IOException {
+        return host.link(node).orElseThrow(() -> new IOException("it is down"));
+    }
+
+    @Override
+    public void close() {
+        held.values()
+                .forEach(snapshot -> IOUtils.closeQuietly(
+                        snapshot, e -> LOG.warn("A snapshot stays until the next start: {}", e.toString())));
+    }
+}

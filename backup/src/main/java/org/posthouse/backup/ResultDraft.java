@@ -1,0 +1,78 @@
+package org.posthouse.backup;
+
+import java.io.UncheckedIOException;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.posthouse.wire.LogText;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A [BackupResult] in the making. Other threads read only its progress.
+final class ResultDraft {
+    private static final Logger LOG = LoggerFactory.getLogger(ResultDraft.class);
+    private static final int PROBLEMS_MAX = 200;
+
+    final List<String> notes = new ArrayList<>();
+    final List<BackupResult.Summary> points = new ArrayList<>();
+    final List<BackupResult.Folder> folders = new ArrayList<>();
+    final List<BackupResult.Match> matches = new ArrayList<>();
+    String point = "";
+
+    private final List<String> problems = new ArrayList<>();
+    private final AtomicLong messages = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
+
+    void count(long moreMessages, long moreBytes) {
+        messages.addAndGet(moreMessages);
+        bytes.addAndGet(moreBytes);
+    }
+
+    long messages() {
+        return messages.get();
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    /// `12 messages (1.5 MB)`.
+    String progress() {
+        return String.format(
+                Locale.ROOT, "%,d message%s (%s)", messages(), messages() == 1 ? "" : "s", BackupResult.size(bytes()));
+    }
+
+    void problem(String text) {
+        LOG.warn("{}", LogText.escaped(text));
+        if (problems.size() <= PROBLEMS_MAX) {
+            problems.add(problems.size() < PROBLEMS_MAX ? text : "the node's log names more");
+        }
+    }
+
+    List<String> problems() {
+        return problems;
+    }
+
+    BackupResult done(String summary) {
+        return new BackupResult(summary, point, messages(), bytes(), notes, problems, points, folders, matches);
+    }
+
+    /// For operators: some exceptions have only a name for a message.
+    static String reason(Throwable failure) {
+        return switch (failure) {
+            case AccessDeniedException e ->
+                "the account " + System.getProperty("user.name") + " may not use " + e.getFile();
+            case NoSuchFileException e -> "there is no " + e.getFile();
+            case FileSystemException e when e.getReason() == null -> e.getFile() + " is in the way";
+            case UnknownHostException _ -> "DNS does not know its name";
+            case UncheckedIOException e -> reason(e.getCause());
+            default -> Objects.requireNonNullElseGet(failure.getMessage(), failure::toString);
+        };
+    }
+}

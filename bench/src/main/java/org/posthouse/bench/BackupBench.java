@@ -1,0 +1,241 @@
+package org.posthouse.bench;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.testkit.Dovecot;
+import org.posthouse.testkit.Processes;
+import org.posthouse.testkit.RunningSample;
+import org.posthouse.testkit.SmtpClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// Backup and restore beside restic.
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Measures backups of a cluster and its restore into a new one; then restic with"
+                + " the same mail in the Maildirs of a throw-away Dovecot, if both are installed.")
+final class BackupBench implements Callable<Integer> {
+    private static final Duration LIMIT = Duration.ofHours(3);
+    private static final List<String> USERS = MeasuredServer.users("user%d@example.org", 20);
+    private static final Path RESTIC = Path.of("/usr/bin/restic");
+    private static final int BATCH = 20;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--messages",
+            defaultValue = "50000",
+            description = "Of 10 kB; every twentieth has an attachment. Default: ${DEFAULT-VALUE}.")
+    private int messages;
+
+    @Option(
+            names = "--attachment",
+            defaultValue = "200",
+            paramLabel = "KB",
+            description = "Random bytes in each attachment. Default: ${DEFAULT-VALUE}.")
+    private int attachmentKilobytes;
+
+    @Option(names = "--nodes", defaultValue = "3", description = "Of both clusters. Default: ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(names = "--no-restore", description = "Measure backups only.")
+    private boolean noRestore;
+
+    @Option(names = "--no-peer", description = "Leave restic out.")
+    private boolean noPeer;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "FOLDER",
+            defaultValue = "/tmp",
+            description = "Where temporary folders are made. Default: ${DEFAULT-VALUE}.")
+    private Path parent;
+
+    private final Table table = new Table("", "seconds", "MB stored");
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        Optional<String> missing = RunningSample.missing();
+        if (missing.isPresent()) {
+            out.println("Nothing is measured: " + missing.get() + ".");
+            return 1;
+        }
+        out.printf(
+                "Posthouse bench backup: %,d messages, %d nodes; times include the start of the command%n",
+                messages, nodes);
+        out.append(Conditions.conditions(parent, Duration.ofSeconds(2))).flush();
+        Path folder = Files.createTempDirectory(parent, "posthouse-bench");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        try {
+            posthouse(folder, out);
+            if (noPeer || Dovecot.missing().isPresent() || Files.notExists(RESTIC)) {
+                out.println("  peer     skipped (it needs root, dovecot-imapd and restic)");
+            } else {
+                restic(folder);
+            }
+        } finally {
+            out.append(table.toString()).flush();
+            program("rm", "-rf", folder.toString());
+        }
+        return 0;
+    }
+
+    private void posthouse(Path folder, PrintWriter out) throws IOException {
+        var layout = new RunningSample.Layout(
+                nodes, 1, 0, USERS.size(), Map.of("POSTHOUSE_NODE_JAVA_OPTS", BenchCommand.FULL_SIZE));
+        Path backup = folder.resolve("backup");
+        String key = "--key-file=" + folder.resolve("key");
+        long stored;
+        try (RunningSample cluster = RunningSample.start(folder.resolve("old"), layout)) {
+            cluster.command("backup", "setup", "--to=" + backup, "--every=never", key);
+            MeasuredServer target = target(cluster.imap(1), RunningSample.PASSWORD);
+            backups("posthouse", target, cluster.processes(), backup, () -> out.append(
+                            "  " + cluster.command(LIMIT, "backup", "run"))
+                    .flush());
+            stored = target.messages();
+        }
+        if (noRestore) {
+            return;
+        }
+        try (RunningSample cluster = RunningSample.start(folder.resolve("new"), layout)) {
+            measure(
+                    "posthouse: restore",
+                    cluster.processes(),
+                    backup,
+                    () -> cluster.command(LIMIT, "restore", "cluster", "--from=" + backup, key));
+            if (target(cluster.imap(1), RunningSample.PASSWORD).messages() != stored) {
+                throw new IOException("the restored cluster does not have the " + stored + " messages");
+            }
+        }
+    }
+
+    private void restic(Path folder) throws IOException {
+        Path home = Files.createDirectory(folder.resolve("maildirs"));
+        program("chown", "mail", home.toString());
+        try (Dovecot dovecot = Dovecot.start(folder, "mail_location = maildir:" + home + "/%u\n")) {
+            restic(folder, "init");
+            backups(
+                    "restic",
+                    target(dovecot.imap(), Dovecot.PASSWORD),
+                    List.of(),
+                    folder.resolve("restic"),
+                    () -> restic(folder, "backup", home.toString()));
+        }
+        if (!noRestore) {
+            measure("restic: restore", List.of(), folder.resolve("restic"), () -> {
+                restic(
+                        folder,
+                        "restore",
+                        "latest",
+                        "--target",
+                        folder.resolve("restored").toString());
+                program("sync", "-f", folder.toString());
+            });
+        }
+    }
+
+    private static void restic(Path folder, String... arguments) throws IOException {
+        program(Stream.concat(
+                        Stream.of(
+                                RESTIC.toString(),
+                                "--repo=" + folder.resolve("restic"),
+                                "--cache-dir=" + folder.resolve("cache"),
+                                "--password-file=" + folder.resolve("key")),
+                        Stream.of(arguments))
+                .toArray(String[]::new));
+    }
+
+    private static void program(String... line) throws IOException {
+        Process process = new ProcessBuilder(line)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        if (!Processes.ended(process, LIMIT) || process.exitValue() != 0) {
+            process.destroyForcibly();
+            throw new IOException(String.join(" ", line) + " has failed");
+        }
+    }
+
+    private static MeasuredServer target(InetSocketAddress imap, String password) {
+        return new MeasuredServer("", SmtpClient.Protocol.SMTP, List.of(), List.of(imap), USERS, password);
+    }
+
+    private void backups(String name, MeasuredServer target, List<Long> processes, Path repository, Step backup)
+            throws IOException {
+        Letters letters = new Letters(10_000);
+        Random random = new Random(1);
+        fill(target, messages, letters, random);
+        measure(name + ": first backup", processes, repository, backup);
+        measure(name + ": unchanged", processes, repository, backup);
+        fill(target, messages / 100, letters, random);
+        measure(name + ": 1% new mail", processes, repository, backup);
+    }
+
+    private void fill(MeasuredServer target, int count, Letters letters, Random random) throws IOException {
+        byte[] attachment = new byte[attachmentKilobytes << 10];
+        for (int user = 0; user < USERS.size(); user++) {
+            try (RawImap client = ImapLoad.open(target, user)) {
+                for (int done = user * BATCH; done < count; done += USERS.size() * BATCH) {
+                    random.nextBytes(attachment);
+                    String large = "Subject: scan\r\nContent-Type:"
+                            + " application/pdf\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+                            + Base64.getMimeEncoder().encodeToString(attachment) + "\r\n";
+                    client.run(Stream.concat(Stream.generate(letters::next).limit(BATCH - 1), Stream.of(large))
+                            .map(text -> " {" + text.length() + "+}\r\n" + text)
+                            .collect(Collectors.joining("", "APPEND INBOX", "")));
+                }
+            }
+        }
+    }
+
+    /// @param processes are let come to rest first: nodes index new mail in the background
+    private void measure(String name, List<Long> processes, Path repository, Step step) throws IOException {
+        program("sync", "-f", repository.toString());
+        long before = Long.MIN_VALUE;
+        for (int second = 0; second < 600; second++) {
+            long used = processes.stream().mapToLong(Processes::cpuMillis).sum();
+            if (used <= before + 100L * processes.size()) {
+                break;
+            }
+            before = used;
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        }
+        long begun = System.nanoTime();
+        step.run();
+        double seconds = (System.nanoTime() - begun) / 1e9;
+        try (Stream<Path> files = Files.walk(repository)) {
+            long bytes = files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+            table.row(
+                    name,
+                    String.format(Locale.ROOT, "%.1f", seconds),
+                    String.format(Locale.ROOT, "%,.1f", bytes / 1048576.0));
+        }
+    }
+}

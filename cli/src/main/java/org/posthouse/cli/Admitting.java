@@ -1,0 +1,245 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.posthouse.app.Machine;
+import org.posthouse.app.OutsideServer;
+import org.posthouse.cluster.AccessCommand;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command.AddNode;
+import org.posthouse.cluster.FrontEnds;
+import org.posthouse.cluster.Outsider;
+import org.posthouse.cluster.Witness;
+import org.posthouse.link.Admission;
+import org.posthouse.link.Authority;
+import org.posthouse.link.CertifiedHosts;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.NewKeys;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.wire.Pem;
+import picocli.CommandLine.Option;
+
+/// Lets one machine join, from where the cluster's authority is kept: the options, and what the newcomer is asked and
+/// told.
+final class Admitting {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PORT = 2802;
+    private static final int PORTS_MORE = 7;
+
+    @Option(
+            names = "--at",
+            paramLabel = "HOST",
+            description = "The address at which the new machine reaches this one (default: this node's).")
+    private Optional<String> host = Optional.empty();
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The port to listen on (default: the first free one from 2802 to 2809).")
+    private Optional<Integer> port = Optional.empty();
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "How long the token is valid (default: ${DEFAULT-VALUE}).")
+    private int minutes = 15;
+
+    private boolean forSetup;
+    private Optional<Path> tokenFile = Optional.empty();
+
+    /// What a node says of itself when it joins.
+    ///
+    /// @param companions null for a node alone
+    record NodeClaims(
+            String address,
+            int replicationPort,
+            int linkPort,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Companions.Wanted companions) {
+        NodeClaims(String address, int replicationPort, int linkPort) {
+            this(address, replicationPort, linkPort, null);
+        }
+
+        NodeClaims with(Companions.Wanted wanted) {
+            return new NodeClaims(address, replicationPort, linkPort, wanted);
+        }
+    }
+
+    /// What a newcomer is told besides its certificates.
+    ///
+    /// @param nodes link addresses, `HOST:PORT`
+    /// @param domain the first for which mail is received; `""` if there is none
+    /// @param companions their certificates, if it has asked for any
+    record Welcome(
+            UUID cluster,
+            String clusterName,
+            SortedMap<String, String> nodes,
+            String domain,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, NewKeys.Issued> companions) {
+        Welcome with(Map<String, NewKeys.Issued> issued) {
+            return new Welcome(cluster, clusterName, nodes, domain, issued);
+        }
+    }
+
+    /// For `setup --admit`.
+    ///
+    /// @param tokenFile has the token while it is good; without, the token is printed
+    static Admitting forSetup(Optional<Path> tokenFile) {
+        Admitting admitting = new Admitting();
+        admitting.forSetup = true;
+        admitting.tokenFile = tokenFile;
+        return admitting;
+    }
+
+    static byte[] bytes(Object content) throws IOException {
+        return JSON.writeValueAsBytes(content);
+    }
+
+    static <T> T read(byte[] bytes, Class<T> type) throws IOException {
+        return JSON.readValue(bytes, type);
+    }
+
+    /// Admits a node.
+    ///
+    /// @param witness whether it is to be a witness; one that lost its disk is one again, asked for or not
+    /// @param tell is told the token, then what became of it
+    void node(Machine machine, String name, boolean witness, Consumer<String> tell) throws IOException {
+        if (new OutsideServer(machine.dir()).exists()) {
+            throw new IOException("the virtual server in " + machine.dir() + " is for a third-party cluster service to"
+                    + " start, on whichever machine that decides: no node joins it. Add the machine to that service");
+        }
+        admit(machine, "node:" + name, "posthouse node join", tell, (control, claimed) -> {
+            NodeClaims claims = read(claimed, NodeClaims.class);
+            var _ = CertifiedHosts.certifiable(claims.address());
+            ClusterImage image = control.image();
+            boolean again = Witness.is(image, name);
+            Map<String, NewKeys.Issued> issued = new Companions(name).issue(machine, image, claims, witness || again);
+            // Of a node with the same address it says nothing new: a lost machine is rebuilt under its name.
+            var _ = control.submit(new AddNode(
+                    name, claims.address(), claims.replicationPort(), claims.linkPort(), "", witness || again));
+            for (var each : issued.entrySet()) {
+                var _ = control.submit(new AccessCommand.AdmitOutsider(
+                        each.getKey(), each.getValue().fingerprint()));
+            }
+            Welcome welcome = welcome(machine, control).with(issued);
+            machine.know(name, claims.address(), claims.linkPort());
+            return welcome;
+        });
+    }
+
+    /// Admits a front end.
+    void frontEnd(Machine machine, String name, Consumer<String> tell) throws IOException {
+        admit(
+                machine,
+                "front-end:" + name,
+                "posthouse front-end join",
+                tell,
+                (control, _) -> welcome(machine, control));
+    }
+
+    /// Admits an operator.
+    ///
+    /// @param peer its name, with its role
+    void operator(Machine machine, String peer, Consumer<String> tell) throws IOException {
+        admit(machine, peer, "posthouse operator join", tell, (control, _) -> welcome(machine, control));
+    }
+
+    /// @throws IOException if other commands would not take it as a name
+    static void requireName(String name) throws IOException {
+        if (!name.matches(FrontEnds.NAME)) {
+            throw new IOException("'" + name + "' is no name: up to 63 small letters, digits and hyphens, like mx1. The"
+                    + " name of a machine in DNS is given when it joins");
+        }
+    }
+
+    /// Before a token is made, rather than when the newcomer asks.
+    private static void requireAdmissible(ClusterControl control, ClusterImage image, String peer) throws IOException {
+        String name = peer.substring(peer.indexOf(':') + 1);
+        if (!LinkServices.nodes(peer) || !image.nodes().containsKey(name)) {
+            requireName(name);
+        }
+        if (Outsider.key(peer).equals(control.operator())) {
+            throw new IOException(name + " is who gives this command, and would be shut out: take another name");
+        }
+        if (!LinkServices.nodesAndFrontEnds(peer) && image.featureLevel() < Outsider.LEVEL) {
+            throw new IOException("operators can be admitted when all nodes run this release");
+        }
+    }
+
+    private static Welcome welcome(Machine machine, ClusterControl control) throws IOException {
+        ClusterImage image = control.image();
+        var domains = image.directory().domains();
+        return new Welcome(
+                UUID.fromString(image.id()),
+                image.name(),
+                machine.known(),
+                domains.isEmpty() ? "" : domains.firstKey(),
+                Map.of());
+    }
+
+    private interface Terms {
+        Welcome welcome(ClusterControl control, byte[] claims) throws IOException;
+    }
+
+    private void admit(Machine machine, String peer, String command, Consumer<String> tell, Terms terms)
+            throws IOException {
+
+        if (Files.notExists(machine.authority())) {
+            throw new IOException("machines are admitted where the cluster's certificate authority is kept; "
+                    + machine.authority() + " is not there. 'posthouse cluster operator --from-ca DIR' brings it from a"
+                    + " copy");
+        }
+        String own =
+                host.orElse(machine.nodeFile().map(Machine.NodeFile::address).orElse("127.0.0.1"));
+        try (ClusterControl control = ClusterControl.open(machine)) {
+            ClusterImage image = control.image();
+            requireAdmissible(control, image, peer);
+            try (Admission admission = Admission.open(
+                    Authority.open(machine.authority()),
+                    PeerIdentity.load(machine.operatorTls()),
+                    peer,
+                    new InetSocketAddress(own, port.orElse(PORT)),
+                    port.isPresent() ? 0 : PORTS_MORE,
+                    (_, claims) -> bytes(terms.welcome(control, claims)))) {
+                tell.accept(offer(command, admission.token().text()));
+                List<String> hosts = admission.await(Duration.ofMinutes(minutes));
+                if (!LinkServices.nodes(peer) && image.featureLevel() >= Outsider.LEVEL) {
+                    var _ = control.submit(new AccessCommand.AdmitOutsider(
+                            peer, admission.certificate().orElseThrow().fingerprint()));
+                }
+                tell.accept(peer.substring(peer.indexOf(':') + 1)
+                        + (LinkServices.nodesAndFrontEnds(peer)
+                                ? " at " + String.join(", ", hosts)
+                                        + (forSetup ? " has joined." : " may take part now; start it there.")
+                                : " may give commands now."));
+            } finally {
+                if (tokenFile.isPresent()) {
+                    Files.deleteIfExists(tokenFile.get());
+                }
+            }
+        }
+    }
+
+    private String offer(String command, String token) throws IOException {
+        String within = "Within " + minutes + " minutes, on the machine that is to join:\n  ";
+        if (tokenFile.isPresent()) {
+            Pem.write(tokenFile.get(), token + "\n");
+            return within + "posthouse setup --join --token-file " + tokenFile.get();
+        }
+        String once = "\nThe token is good for once; Ctrl-C withdraws it.";
+        return forSetup
+                ? within + "posthouse setup --join\nIt asks for this token:\n  " + token + once
+                : within + command + " " + token + once
+                        + " Where others can list processes,\nleave it out: it is asked for then.";
+    }
+}

@@ -1,0 +1,147 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.posthouse.app.HostNames;
+import org.posthouse.cluster.AddressingCommand.SetHourlyLimit;
+import org.posthouse.cluster.Change;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.Coordinator;
+import org.posthouse.cluster.Decision;
+import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.cluster.PublicAddressCommand.SetPublicAddressProperty;
+import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.cluster.ResourceTypes;
+import org.posthouse.cluster.Setting;
+import org.posthouse.cluster.SettingCatalog;
+import org.posthouse.cluster.VirtualServer;
+
+/// The settings in a cluster's image under one scheme of names, each with the command that changes it.
+final class AllSettings {
+    private final ClusterImage image;
+    private final Collection<String> frontEnds;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /// @param command for a value as it was typed
+    private record Entry(SettingValue now, Function<String, Command> command) {}
+
+    AllSettings(ClusterImage image, Collection<String> frontEnds) {
+        this.image = image;
+        this.frontEnds = frontEnds;
+        addCluster();
+        entries.sort(Comparator.comparing(entry -> entry.now().name()));
+        image.directory()
+                .domains()
+                .forEach((name, domain) -> add(
+                        "domain:" + name + "/",
+                        SettingCatalog.POSTMASTER,
+                        domain.postmaster(),
+                        value -> new Command.SetDomainProperty(
+                                name,
+                                DirectoryImage.Domain.POSTMASTER,
+                                value.isEmpty() ? "" : Accounts.address(image, value))));
+        for (String name : frontEnds) {
+            add(
+                    "front-end:" + name + "/",
+                    SettingCatalog.WEIGHT,
+                    image.frontEnds().weight(name),
+                    value -> new Command.SetFrontEndProperty(name, SettingCatalog.WEIGHT.name(), value));
+        }
+        image.virtualServers().values().forEach(this::addServer);
+    }
+
+    private void addCluster() {
+        Map<String, String> values = image.settings().shown().stream()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+        for (Setting each : SettingCatalog.CLUSTER) {
+            add("", each, values.get(each.name()), value -> ofCluster(each.name(), value));
+        }
+        add(
+                "",
+                SettingCatalog.ADDRESS_REBALANCE,
+                image.frontEnds().rebalancing().text(),
+                value -> new SetPublicAddressProperty("rebalance", value));
+        add("", SettingCatalog.HOURLY_LIMIT, image.directory().hourlyLimit(DirectoryImage.EVERY_USER), value -> {
+            if (!value.matches("\\d{1,9}")) {
+                throw new IllegalArgumentException("the limit is a number, 0 for none, not '" + value + "'");
+            }
+            return new SetHourlyLimit(DirectoryImage.EVERY_USER, Optional.of(Integer.parseInt(value)));
+        });
+    }
+
+    /// Sets a property of the cluster to what was typed.
+    static Command.SetClusterProperty ofCluster(String name, String typed) {
+        return new Command.SetClusterProperty(name, name.equals("outgoing") ? HostNames.relay(typed) : typed);
+    }
+
+    private void addServer(VirtualServer server) {
+        Map<String, String> policy = GroupCommand.properties(server.policy());
+        for (Setting each : SettingCatalog.VIRTUAL_SERVER) {
+            add(
+                    server.name() + "/",
+                    each,
+                    policy.get(each.name()),
+                    value -> new Command.SetGroupProperty(server.name(), each.name(), value));
+        }
+        for (VirtualServer.Resource resource : server.resources().values()) {
+            List<Setting> settings = new ArrayList<>();
+            ResourceTypes.of(image, resource)
+                    .map(ResourceTypeFacts::properties)
+                    .orElse(List.of())
+                    .forEach(property -> settings.add(SettingCatalog.of(resource.type(), property)));
+            settings.addAll(SettingCatalog.RESOURCE);
+            Map<String, String> values = resource.policy().settings();
+            values.putAll(resource.properties());
+            for (Setting each : settings) {
+                add(
+                        server.name() + "/" + resource.name() + "/",
+                        each,
+                        values.getOrDefault(each.name(), each.standard()),
+                        value -> new Command.SetResourceProperty(server.name(), resource.name(), each.name(), value));
+            }
+        }
+    }
+
+    private void add(String prefix, Setting setting, Object value, Function<String, Command> command) {
+        entries.add(new Entry(new SettingValue(prefix, setting, value.toString()), command));
+    }
+
+    List<SettingValue> values() {
+        return entries.stream().map(Entry::now).toList();
+    }
+
+    private Entry entry(String name) {
+        return entries.stream()
+                .filter(entry -> entry.now().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// @param name of one of [#values]
+    Command command(String name, String value) {
+        return entry(name).command().apply(value);
+    }
+
+    /// The value that it would have, by the coordinator's own decision on a copy of the image.
+    ///
+    /// @throws IOException with the reason if the cluster would refuse
+    String preview(String name, String value) throws IOException {
+        long now = System.currentTimeMillis();
+        Decision decision = Coordinator.decide(image, command(name, value), now);
+        if (!decision.reply().accepted()) {
+            throw new IOException(decision.reply().message());
+        }
+        ClusterImage after =
+                image.apply(new Change(image.version(), now, decision.events())).image();
+        return new AllSettings(after, frontEnds).entry(name).now().value();
+    }
+}

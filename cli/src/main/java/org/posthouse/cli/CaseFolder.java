@@ -1,0 +1,84 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.posthouse.app.Reports;
+import org.posthouse.replication.Durable;
+import org.posthouse.support.SupportCase;
+
+/// The cases of a folder, each in `operator/cases/NUMBER/`: `case.json`, `bundle.zip`, and `attached/`.
+final class CaseFolder {
+    private static final String FILE = "case.json";
+
+    private final Path folder;
+
+    CaseFolder(Path installation) {
+        this.folder = installation.resolve("operator/cases");
+    }
+
+    /// The numbers of all, ascending.
+    List<Integer> numbers() throws IOException {
+        List<Integer> numbers = new ArrayList<>();
+        if (Files.isDirectory(folder)) {
+            try (Stream<Path> all = Files.list(folder)) {
+                all.map(one -> one.getFileName().toString())
+                        .filter(name -> name.matches("\\d{1,6}"))
+                        .filter(name -> Files.exists(folder.resolve(name).resolve(FILE)))
+                        .map(Integer::valueOf)
+                        .sorted()
+                        .forEach(numbers::add);
+            }
+        }
+        return numbers;
+    }
+
+    /// The number of the next one.
+    int next() throws IOException {
+        List<Integer> numbers = numbers();
+        return numbers.isEmpty() ? 1 : numbers.getLast() + 1;
+    }
+
+    /// A case.
+    ///
+    /// @throws IOException if there is none of that number
+    SupportCase read(int number) throws IOException {
+        Path file = of(number).resolve(FILE);
+        if (Files.notExists(file)) {
+            throw new IOException("there is no case " + number + " in " + folder + ", but "
+                    + (numbers().isEmpty() ? "none" : numbers().toString()));
+        }
+        return Reports.JSON.readValue(file.toFile(), SupportCase.class);
+    }
+
+    void write(SupportCase of) throws IOException {
+        Path own = Files.createDirectories(of(of.number()));
+        Durable.write(own.resolve(FILE), Reports.JSON.writeValueAsBytes(of));
+    }
+
+    Path of(int number) {
+        return folder.resolve(Integer.toString(number));
+    }
+
+    Path bundle(int number) {
+        return of(number).resolve("bundle.zip");
+    }
+
+    Path attached(int number) {
+        return of(number).resolve("attached");
+    }
+
+    /// What was attached.
+    List<Path> attachments(int number) throws IOException {
+        Path attached = attached(number);
+        if (!Files.isDirectory(attached)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(attached)) {
+            return files.sorted().toList();
+        }
+    }
+}

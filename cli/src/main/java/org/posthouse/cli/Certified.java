@@ -1,0 +1,152 @@
+package org.posthouse.cli;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import org.posthouse.app.Installation;
+import org.posthouse.app.Reports;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.support.Catalog;
+import org.posthouse.support.NodeFacts;
+import org.posthouse.support.Report;
+import org.posthouse.support.Rule;
+import org.posthouse.support.Severity;
+
+/// Signed records of runs that passed, in `operator/certified/` of the folder: what a cluster of this authority's ran
+/// on counts as tested. A record whose signature is not that of one of its operators counts for nothing, and is an
+/// error: somebody put it there.
+final class Certified {
+    private static final String FOLDER = "operator/certified";
+    private static final String ALGORITHM = "SHA256withECDSA";
+
+    /// A record as it is kept.
+    ///
+    /// @param report as JSON, exactly as signed
+    /// @param signature Base64
+    /// @param certificate of who signed, Base64 of DER
+    record Signed(String report, String signature, String certificate) {}
+
+    private Certified() {}
+
+    /// Makes a record.
+    ///
+    /// @return its file
+    /// @throws IOException if the run did not pass, saying why
+    static Path make(Installation installation, Report report) throws IOException {
+        List<String> errors =
+                report.broken(Severity.ERROR).stream().map(Rule.Verdict::rule).toList();
+        if (!errors.isEmpty()) {
+            throw new IOException("not certified: the run did not pass, broken are " + String.join(", ", errors));
+        }
+        List<String> silent = report.facts().nodes().stream()
+                .filter(node -> !node.answered() || node.folder().fsync().isEmpty())
+                .map(NodeFacts::name)
+                .toList();
+        if (!silent.isEmpty()) {
+            throw new IOException("not certified: not every test was made on " + String.join(", ", silent));
+        }
+        Path tls = installation.operatorTls();
+        byte[] json = Reports.JSON.writeValueAsBytes(report);
+        Path folder = Files.createDirectories(installation.dir().resolve(FOLDER));
+        Path file = folder.resolve("certified-" + report.at() + ".json");
+        try {
+            Signature signature = Signature.getInstance(ALGORITHM);
+            signature.initSign(key(tls.resolve(PeerIdentity.KEY_FILE)));
+            signature.update(json);
+            Base64.Encoder base64 = Base64.getEncoder();
+            X509Certificate own =
+                    certificates(tls.resolve(PeerIdentity.CHAIN_FILE)).getFirst();
+            Reports.JSON.writeValue(
+                    file.toFile(),
+                    new Signed(
+                            new String(json, StandardCharsets.UTF_8),
+                            base64.encodeToString(signature.sign()),
+                            base64.encodeToString(own.getEncoded())));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the record cannot be signed with the key in " + tls + ": " + e.getMessage(), e);
+        }
+        return file;
+    }
+
+    /// The catalog of this release, with what the records of this folder have shown.
+    ///
+    /// @throws IOException if a record is not what it should be
+    static Catalog catalog(Installation installation) throws IOException {
+        Path folder = installation.dir().resolve(FOLDER);
+        Catalog catalog = Catalog.builtIn();
+        if (!Files.isDirectory(folder)) {
+            return catalog;
+        }
+        List<Path> records;
+        try (Stream<Path> files = Files.list(folder)) {
+            records = files.filter(file -> file.toString().endsWith(".json"))
+                    .sorted()
+                    .toList();
+        }
+        for (Path file : records) {
+            Report report = read(file, installation.operatorTls().resolve(PeerIdentity.TRUST_FILE));
+            catalog = catalog.with(report.facts(), file.getFileName().toString());
+        }
+        return catalog;
+    }
+
+    /// Reads a record and checks who signed it.
+    ///
+    /// @param authority file with the certificate of the cluster's authority
+    static Report read(Path file, Path authority) throws IOException {
+        Signed signed = Reports.JSON.readValue(file.toFile(), Signed.class);
+        byte[] json = signed.report().getBytes(StandardCharsets.UTF_8);
+        try {
+            X509Certificate signer = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(
+                            new ByteArrayInputStream(Base64.getDecoder().decode(signed.certificate())));
+            signer.verify(certificates(authority).getFirst().getPublicKey());
+            Signature signature = Signature.getInstance(ALGORITHM);
+            signature.initVerify(signer.getPublicKey());
+            signature.update(json);
+            if (!operator(signer) || !signature.verify(Base64.getDecoder().decode(signed.signature()))) {
+                throw new GeneralSecurityException("the signature does not fit");
+            }
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException(
+                    file + " is no record of an operator of this cluster (" + e.getMessage()
+                            + "): nobody vouches for it, delete it",
+                    e);
+        }
+        return Reports.JSON.readValue(json, Report.class);
+    }
+
+    private static boolean operator(X509Certificate certificate) {
+        return PeerIdentity.peerName(certificate)
+                .filter(LinkServices::operators)
+                .isPresent();
+    }
+
+    private static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        }
+    }
+
+    private static PrivateKey key(Path file) throws IOException, GeneralSecurityException {
+        String pem = Files.readString(file).replaceAll("-----[A-Z ]+-----", "").replaceAll("\\s", "");
+        return KeyFactory.getInstance("EC")
+                .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(pem)));
+    }
+}

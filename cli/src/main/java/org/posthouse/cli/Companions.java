@@ -1,0 +1,112 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.posthouse.app.HostNames;
+import org.posthouse.app.Machine;
+import org.posthouse.cluster.AccessCommand;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Outsider;
+import org.posthouse.link.Authority;
+import org.posthouse.link.NewKeys;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.support.ClusterFacts.FrontEndFacts;
+
+/// The front end and the operator that `setup` puts on a node's machine. They are named after the node, and are
+/// admitted and evicted with it. Neither may do what the node may not.
+record Companions(String node) {
+
+    /// What a joining machine asks for.
+    ///
+    /// @param keys by [Outsider#FRONT_END] and [Outsider#OPERATOR]
+    /// @param hostName of the front end; `""` for that of the admitting machine's
+    record Wanted(Map<String, NewKeys.Request> keys, String hostName) {}
+
+    String frontEnd() {
+        return FrontEndFacts.beside(node);
+    }
+
+    String frontEndPeer() {
+        return Outsider.FRONT_END + frontEnd();
+    }
+
+    String operatorPeer() {
+        return Outsider.OPERATOR + node + "-admin";
+    }
+
+    /// Certifies what is wanted, but no front end for a witness.
+    ///
+    /// @param here the machine with the authority
+    /// @return by the peers' names
+    Map<String, NewKeys.Issued> issue(Machine here, ClusterImage image, Admitting.NodeClaims claims, boolean witness)
+            throws IOException {
+        Map<String, NewKeys.Issued> issued = new TreeMap<>();
+        if (claims.companions() == null) {
+            return issued;
+        }
+        if (image.featureLevel() < Outsider.LEVEL) {
+            throw new IOException("finish its upgrade first, or join with 'posthouse node join'");
+        }
+        Admitting.requireName(frontEnd());
+        Authority authority = Authority.open(here.authority());
+        Map<String, NewKeys.Request> keys = claims.companions().keys();
+        issued.put(operatorPeer(), keys.get(Outsider.OPERATOR).issue(authority, operatorPeer(), claims.address()));
+        if (keys.containsKey(Outsider.FRONT_END) && !witness) {
+            String given = claims.companions().hostName();
+            String host = given.isEmpty() ? usualHostName(here, image) : given;
+            issued.put(frontEndPeer(), keys.get(Outsider.FRONT_END).issue(authority, frontEndPeer(), host));
+        }
+        return issued;
+    }
+
+    private static String usualHostName(Machine here, ClusterImage image) throws IOException {
+        return here.frontEndFile()
+                .map(Machine.FrontEndFile::hostName)
+                .or(() -> image.directory().domains().keySet().stream()
+                        .findFirst()
+                        .map(Companions::hostName))
+                .orElseThrow(() -> new IOException("it has no domain to name the front end by: give --host-name"));
+    }
+
+    /// Of a domain's front ends, unless another is given.
+    static String hostName(String domain) {
+        return "mail." + HostNames.ascii(domain);
+    }
+
+    /// Tells the cluster of those on its first machine, which nobody has admitted.
+    void register(Machine machine, ClusterControl control) throws IOException {
+        if (control.operator().equals(operatorPeer())) {
+            register(PeerIdentity.load(machine.operatorTls()), control);
+            if (machine.frontEndFile().isPresent()) {
+                register(PeerIdentity.load(machine.frontEnd().tls()), control);
+            }
+        }
+    }
+
+    private static void register(PeerIdentity peer, ClusterControl control) throws IOException {
+        if (control.image().certificates().outsider(peer.name()).isEmpty()) {
+            var _ = control.submit(new AccessCommand.AdmitOutsider(
+                    peer.name(), peer.certificate().fingerprint()));
+        }
+    }
+
+    /// Shuts them out, if there are any, once the node has left.
+    void evict(ClusterControl control, Consumer<String> tell) throws IOException {
+        ClusterImage image = control.image();
+        for (String peer : List.of(frontEndPeer(), operatorPeer())) {
+            if (peer.equals(control.operator())) {
+                tell.accept("Commands can still be given here. To end that, on another machine: posthouse operator"
+                        + " evict " + peer.substring(Outsider.OPERATOR.length()));
+            } else if (image.certificates()
+                    .outsider(peer)
+                    .filter(one -> !one.evicted())
+                    .isPresent()) {
+                tell.accept(
+                        control.submit(new AccessCommand.EvictOutsider(peer)).message() + ".");
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.posthouse.agent.StatusReport;
+import org.posthouse.app.Installation;
+import org.posthouse.app.Machine;
+import org.posthouse.app.NodeAccess;
+import org.posthouse.link.Opening;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `posthouse console`: the way in that no rule closes.
+@Command(
+        name = "console",
+        mixinStandardHelpOptions = true,
+        description = "Print a link that signs you in to the web console, once and within 10 minutes.")
+final class ConsoleCommand implements Callable<Integer> {
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private DirOption dir;
+
+    @Mixin
+    private JsonOption json;
+
+    @Option(
+            names = "--at",
+            paramLabel = "URL",
+            description = "Where your browser reaches the console (default: a front end).")
+    private Optional<String> at = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException {
+        Installation installation = dir.open();
+        try (ClusterControl control = ClusterControl.open(installation)) {
+            if (control.restricted()) {
+                throw new IOException("a restricted operator gets no link: it would make a cluster administrator");
+            }
+            String base = at.isPresent() ? at.get().replaceAll("/+$", "") : frontEnd(installation, control);
+            byte[] secret = control.call(
+                    node -> node.call(new Opening(NodeAccess.LINK, new TreeMap<>()), new byte[0], DEADLINE));
+            String link = (base.contains("://") ? "" : "https://") + base + "/sign-in/link?key="
+                    + new String(secret, StandardCharsets.US_ASCII);
+            spec.commandLine()
+                    .getOut()
+                    .println(json.wanted() ? new ObjectMapper().writeValueAsString(Map.of("link", link)) : link);
+            spec.commandLine().getOut().flush();
+            return 0;
+        }
+    }
+
+    private String frontEnd(Installation installation, ClusterControl control) throws IOException {
+        installation.requireReachable();
+        Optional<String> name = installation instanceof Machine machine
+                ? machine.frontEndFile().map(file -> file.hostName())
+                : Optional.empty();
+        for (StatusReport.FrontEndStatus frontEnd : control.newest().frontEnds()) {
+            Integer port = frontEnd.ports().get("https");
+            if (port != null && frontEnd.state().equals("up")) {
+                String host = name.orElse(
+                        frontEnd.address().contains(":") ? "[" + frontEnd.address() + "]" : frontEnd.address());
+                return port == 443 ? host : host + ":" + port;
+            }
+        }
+        spec.commandLine().getErr().println("No front end offers the console: run 'posthouse api tunnel' first.");
+        spec.commandLine().getErr().flush();
+        return "http://localhost:8080";
+    }
+}

@@ -1,0 +1,50 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.FileExport;
+import org.posthouse.migration.FileReport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `posthouse export`.
+@Command(name = "export", mixinStandardHelpOptions = true, description = "Write a user's mail to Maildir, mbox or zip.")
+final class ExportCommand extends MailFilesCommand {
+    @Option(names = "--to", required = true, paramLabel = "PATH", description = "A new folder, or a new zip file.")
+    private Path to;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "maildir, mbox (a file for each folder) or zip (of a Maildir). Default: by the ending"
+                    + " of PATH, else maildir.")
+    private Optional<FileExport.Format> format = Optional.empty();
+
+    @Option(names = "--folder", paramLabel = "FOLDER", description = "Only this folder and those below it.")
+    private String folder = "";
+
+    @Override
+    FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress) throws IOException {
+        FileExport.Format byEnding = Stream.of(FileExport.Format.values())
+                .filter(one -> to.toString().toUpperCase(Locale.ROOT).endsWith("." + one))
+                .findAny()
+                .orElse(FileExport.Format.MAILDIR);
+        FileReport report = FileExport.run(mail, folder, to, format.orElse(byEnding), progress);
+        return MovingUsers.there(image, user)
+                ? report.skipping(user.address(), "what only the old server has; this user has not moved in yet")
+                : report;
+    }
+
+    @Override
+    String summary(FileReport report) {
+        return QuarantineText.messages(report.messages()) + " exported to " + to + ".";
+    }
+}

@@ -1,0 +1,137 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.posthouse.app.FolderRequest;
+import org.posthouse.app.FolderRequest.Shown;
+import org.posthouse.app.FolderService;
+import org.posthouse.app.TransferService;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.folders.PublicFolders;
+import org.posthouse.mail.MailboxNames;
+
+/// Finds public folders at the owners of their virtual servers, and has them changed, for the command line.
+final class FolderClient implements AutoCloseable {
+    private static final Duration OWNER_WITHIN = Duration.ofSeconds(15);
+
+    private final ClusterControl control;
+    private final String only;
+
+    /// @param only the virtual server that was named; `""` for none
+    FolderClient(DirOption dir, String only) throws IOException {
+        this.control = ClusterControl.open(dir.open());
+        this.only = only;
+    }
+
+    ClusterControl control() {
+        return control;
+    }
+
+    /// A name as the store has it; it may be typed as mail clients show it.
+    static String name(String typed) {
+        return MailboxNames.canonical(typed.strip().replaceFirst("^/?(" + PublicFolders.TOP + "/)?", ""))
+                .replaceFirst("/$", "");
+    }
+
+    static void requireLevel(ClusterImage image) throws IOException {
+        if (image.featureLevel() < ClusterImage.WEB_AND_NEWS_LEVEL) {
+            throw new IOException("there are public folders once all nodes run this release");
+        }
+    }
+
+    private Set<String> servers() throws IOException {
+        control.requireAccount(PublicFolders.TOP + "/"); // in no domain
+        ClusterImage image = control.image();
+        requireLevel(image);
+        Set<String> all = image.virtualServers().keySet();
+        if (!only.isEmpty() && !all.contains(only)) {
+            throw new IOException("there is no virtual server " + only + "; there are " + String.join(", ", all));
+        }
+        return only.isEmpty() ? all : Set.of(only);
+    }
+
+    /// The folders of a name and those below them; with `""`, all.
+    List<Shown> find(String name) throws IOException {
+        List<Shown> found = new ArrayList<>();
+        for (String server : servers()) {
+            found.addAll(find(server, name));
+        }
+        return found;
+    }
+
+    /// Waits for a failover to end.
+    private List<Shown> find(String server, String name) throws IOException {
+        long endNanos = System.nanoTime() + OWNER_WITHIN.toNanos();
+        while (true) {
+            FolderService.Reply reply = tryOnce(server, new FolderRequest.Find(name));
+            if (!reply.again() || System.nanoTime() - endNanos > 0) {
+                return folders(reply);
+            }
+            ClusterControl.pause();
+        }
+    }
+
+    /// The one folder of a name.
+    Shown one(String typed) throws IOException {
+        String name = name(typed);
+        List<Shown> found =
+                find(name).stream().filter(each -> each.name().equals(name)).toList();
+        if (found.isEmpty()) {
+            throw new IOException("there is no public folder '" + name + "'; see 'posthouse folder list'");
+        }
+        return chosen(found, name + " is on ", found.stream().map(Shown::server).toList());
+    }
+
+    /// Where a new folder is to be: with the others of its tree, unless a virtual server was named.
+    String serverFor(String name) throws IOException {
+        List<String> servers = List.copyOf(servers());
+        if (servers.size() > 1 && name.contains("/")) {
+            List<String> with = find(name.substring(0, name.indexOf('/'))).stream()
+                    .map(Shown::server)
+                    .distinct()
+                    .toList();
+            servers = with.isEmpty() ? servers : with;
+        }
+        return chosen(servers, "the people of one virtual server share a folder, and there are ", servers);
+    }
+
+    private static <T> T chosen(List<T> all, String several, List<String> servers) throws IOException {
+        if (all.size() != 1) {
+            throw new IOException(
+                    several + (servers.isEmpty() ? "none" : String.join(", ", servers)) + "; say which with --server");
+        }
+        return all.getFirst();
+    }
+
+    /// Asks once: a change may have been made by an owner that was lost before it said so.
+    List<Shown> change(String server, FolderRequest request) throws IOException {
+        FolderService.Reply reply = tryOnce(server, request);
+        if (reply.again()) {
+            throw new IOException(reply.error() + "; 'posthouse folder list' shows whether the change was made");
+        }
+        return folders(reply);
+    }
+
+    private FolderService.Reply tryOnce(String server, FolderRequest request) {
+        try {
+            return FolderService.ask(control.own(TransferService.node(control.image(), server)), server, request);
+        } catch (IOException e) {
+            return FolderService.Reply.failed(String.valueOf(e.getMessage()), true);
+        }
+    }
+
+    private static List<Shown> folders(FolderService.Reply reply) throws IOException {
+        if (!reply.error().isEmpty()) {
+            throw new IOException(reply.error());
+        }
+        return reply.folders();
+    }
+
+    @Override
+    public void close() {
+        control.close();
+    }
+}

@@ -1,0 +1,54 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.posthouse.app.Subprocess;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets root give commands for a folder that belongs to the services' account.
+final class FolderOwner {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderOwner.class);
+
+    private FolderOwner() {}
+
+    /// Gives the folder's owner what root has written there.
+    static void handOver(Path dir) {
+        try {
+            if (rootAsGuest(dir)) {
+                // Unlike a walk by paths, chown cannot be led out of the folder by a link that is put in meanwhile.
+                String owner = id(dir, "uid") + ":" + id(dir, "gid");
+                var _ = Subprocess.run(List.of(
+                        "chown", "-RPhf", "--from=0", owner, dir.toRealPath().toString()));
+            }
+        } catch (IOException e) {
+            LOG.debug("Not all in {} was handed over: files of a running node come and go.", dir, e);
+        }
+    }
+
+    /// A command line that runs as the folder's owner, and may listen below port 1024.
+    static List<String> as(Path dir, List<String> command) throws IOException {
+        if (!rootAsGuest(dir)) {
+            return command;
+        }
+        Stream<String> prefix = Stream.of(
+                "setpriv",
+                "--reuid=" + id(dir, "uid"),
+                "--regid=" + id(dir, "gid"),
+                "--clear-groups",
+                "--inh-caps=+net_bind_service",
+                "--ambient-caps=+net_bind_service");
+        return Stream.concat(prefix, command.stream()).toList();
+    }
+
+    private static boolean rootAsGuest(Path dir) throws IOException {
+        return "root".equals(System.getProperty("user.name")) && id(dir, "uid") != 0;
+    }
+
+    private static int id(Path file, String which) throws IOException {
+        return (Integer) Files.getAttribute(file, "unix:" + which);
+    }
+}

@@ -1,0 +1,242 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.posthouse.app.Keyring;
+import org.posthouse.app.NodeImports;
+import org.posthouse.app.Secrets;
+import org.posthouse.app.TransferService;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Connector;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.directory.Addresses;
+import org.posthouse.migration.ImportAccount;
+import org.posthouse.migration.ImportReport;
+import org.posthouse.migration.ImportRequests;
+import org.posthouse.migration.RemoteServer;
+import org.posthouse.wire.LogText;
+
+/// The command line's side of imports from old servers: asks for them, and follows them through failovers.
+final class ImportClient {
+    private static final int USERS_AT_ONCE = 100;
+    private static final int TRIES_MAX = 5;
+    private static final Duration TELL_EVERY = Duration.ofSeconds(2);
+    private static final Duration UNREACHABLE_MAX = Duration.ofMinutes(2);
+
+    private final ClusterControl control;
+    private final Consumer<String> progress;
+    private ClusterImage image;
+    private boolean allAnswered;
+    private boolean awaiting;
+
+    /// What is asked for one user.
+    interface Request {
+        List<Write> of(ImportRequests requests, User user) throws IOException;
+    }
+
+    /// An old server as a command names it.
+    ///
+    /// @param masterPassword sealed
+    record Server(RemoteServer settings, Optional<String> masterPassword) {}
+
+    ImportClient(ClusterControl control, Consumer<String> progress) throws IOException {
+        this.control = control;
+        this.progress = progress;
+        this.image = control.image();
+    }
+
+    ClusterImage image() {
+        return image;
+    }
+
+    User user(String typed) throws IOException {
+        try {
+            String address = Accounts.address(image, typed);
+            return Optional.ofNullable(image.directory().users().get(address))
+                    .orElseThrow(() -> new IOException("no user " + address + "; 'posthouse user add' makes one"));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    Server server(String url, OldServerOptions options) throws IOException {
+        if (image.featureLevel() < Registry.LEVEL) {
+            throw new IOException("this works once every node runs this release");
+        }
+        if (control.restricted()) {
+            throw new IOException("a restricted operator may not name an old server");
+        }
+        return new Server(options.server(image, url), seal(options.masterPassword()));
+    }
+
+    Optional<String> seal(Optional<String> password) throws IOException {
+        if (password.equals(Optional.of(""))) {
+            throw new IOException("the password for the old server is empty");
+        }
+        return password.isEmpty()
+                ? password
+                : Optional.of(control.call(node -> Secrets.seal(node, Keyring.Purpose.IMPORT, password.get())));
+    }
+
+    /// Asks for all users, or for none if one is refused.
+    void submit(List<User> users, Optional<Server> server, String what, Request request) throws IOException {
+        writes(users, server, request);
+        for (List<User> some :
+                users.stream().gather(Gatherers.windowFixed(USERS_AT_ONCE)).toList()) {
+            String whom = some.getFirst().address() + (some.size() > 1 ? " and " + (some.size() - 1) + " more" : "");
+            for (int tries = 1; true; tries++) {
+                try {
+                    control.submit(new UpdateRegistry(writes(some, server, request), what + " for " + whom));
+                    break;
+                } catch (IOException e) {
+                    Registry before = image.registry();
+                    image = control.image();
+                    if (tries == TRIES_MAX || before.equals(image.registry())) { // Else a log-in has written first.
+                        throw e;
+                    }
+                }
+            }
+        }
+        image = control.image();
+    }
+
+    private List<Write> writes(List<User> users, Optional<Server> server, Request request) throws IOException {
+        ImportRequests requests = new ImportRequests(image, Instant.now());
+        List<Write> writes = new ArrayList<>();
+        server.ifPresent(named -> writes.add(requests.server(named.settings, named.masterPassword)));
+        for (User user : users) {
+            writes.addAll(request.of(requests, user));
+        }
+        return writes;
+    }
+
+    /// Has users work at an old server from now on, and tries that.
+    ImportStatus point(List<String> addresses, Server server, OldServerOptions options, Optional<String> password)
+            throws IOException {
+        image = control.image();
+        List<User> users = new ArrayList<>();
+        for (String address : addresses) {
+            users.add(user(address));
+        }
+        Optional<String> sealed = seal(password);
+        submit(
+                users,
+                Optional.of(server),
+                "old server " + server.settings.url() + " set",
+                (requests, user) -> requests.attach(
+                        user, server.settings.url(), options.login(user), sealed, ImportAccount.Task.CHECK));
+        addresses.stream()
+                .map(Addresses::asciiDomain)
+                .distinct()
+                .filter(domain -> image.mailFlow()
+                        .connector(domain, Connector.Kind.MIGRATION)
+                        .isEmpty())
+                .forEach(domain -> progress.accept(
+                        "New mail gets there by IMAP, once a password is known. SMTP is better: posthouse"
+                                + " connector add old --migration --domain " + domain + " --host HOST"));
+        return await(users);
+    }
+
+    /// Waits until all are done with, and tells how far they are.
+    ImportStatus await(List<User> users) throws IOException {
+        long told = System.nanoTime();
+        long answered = told;
+        String last = "";
+        while (true) {
+            long asked = System.nanoTime();
+            ImportStatus status = status(users, true);
+            long now = System.nanoTime();
+            if (status.over()) {
+                image = control.image(); // for where the users are now
+                status = status(users);
+                if (status.over()) {
+                    return status;
+                }
+            }
+            answered = allAnswered ? now : answered;
+            if (now - answered > UNREACHABLE_MAX.toNanos()) {
+                throw new IOException(
+                        "a virtual server is not online; the import goes on when it is, see 'posthouse import status'");
+            }
+            if (now - told > TELL_EVERY.toNanos()) {
+                told = now;
+                if (!status.progress().equals(last)) {
+                    last = status.progress();
+                    progress.accept(last);
+                }
+                try {
+                    image = control.image();
+                } catch (IOException e) {
+                    progress.accept("Waiting for the cluster: " + e.getMessage());
+                }
+            }
+            if (now - asked < NodeImports.AWAITED.toNanos()) { // No owner has done the waiting.
+                ClusterControl.pause();
+            }
+        }
+    }
+
+    /// @param text may quote a stranger's file
+    void warn(String text) {
+        progress.accept(LogText.escaped(text));
+    }
+
+    /// Of those users who have an old server.
+    ImportStatus status(List<User> users) {
+        return status(users, false);
+    }
+
+    /// @param awaits whether the first owner with work left answers only after a moment, or when that is done
+    private ImportStatus status(List<User> users, boolean awaits) {
+        List<ImportStatus.Row> rows = new ArrayList<>();
+        allAnswered = true;
+        awaiting = awaits;
+        users.stream()
+                .filter(user -> image.directory().users().containsKey(user.address())
+                        && ImportAccount.of(image, user).isPresent())
+                .collect(Collectors.groupingBy(User::virtualServer))
+                .forEach((server, its) -> its.stream()
+                        .gather(Gatherers.windowFixed(USERS_AT_ONCE))
+                        .forEach(some -> rows.addAll(ask(server, some))));
+        rows.sort(Comparator.comparing(ImportStatus.Row::address));
+        return ImportStatus.of(rows);
+    }
+
+    private List<ImportStatus.Row> ask(String server, List<User> users) {
+        ImportReport[] reports = new ImportReport[users.size()];
+        String why = "";
+        try {
+            OptionalLong await = awaiting ? OptionalLong.of(image.version()) : OptionalLong.empty();
+            reports = NodeImports.ask(control.own(TransferService.node(image, server)), users, await);
+        } catch (IOException _) {
+            why = "the owner does not answer";
+            allAnswered = false;
+        }
+        List<ImportStatus.Row> rows = new ArrayList<>();
+        for (int i = 0; i < reports.length; i++) {
+            User user = image.directory().users().get(users.get(i).address());
+            ImportAccount account = ImportAccount.of(image, users.get(i)).orElseThrow();
+            boolean current = reports[i] != null && reports[i].request() == account.request();
+            awaiting &= current && reports[i].state().over();
+            rows.add(new ImportStatus.Row(
+                    user.address(),
+                    account.server(),
+                    account.stage(),
+                    user.ldap().isPresent() || !user.passwordHash().isEmpty(),
+                    current ? reports[i] : ImportReport.of(account.request(), ImportReport.State.QUEUED, why)));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,17 @@
+package org.posthouse.cli;
+
+import picocli.CommandLine.Command;
+
+/// `posthouse import`.
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        description = "Bring mail in from another server or from files.",
+        subcommands = {
+            ImportImapCommand.class,
+            OldServerCommand.Status.class,
+            OldServerCommand.Stop.class,
+            OldServerCommand.Forget.class,
+            ImportFilesCommand.class
+        })
+final class ImportCommand extends OperatorCommand {}

@@ -1,0 +1,73 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.posthouse.app.TextTable;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.FileReport;
+import org.posthouse.wire.LogText;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// A command that copies mail between one account and files, and reports by folder.
+abstract class MailFilesCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private DirOption dir;
+
+    @Mixin
+    private JsonOption json;
+
+    @Parameters(index = "0", paramLabel = "ADDRESS", description = "The user.")
+    private String address;
+
+    abstract FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress)
+            throws IOException;
+
+    /// The last line.
+    abstract String summary(FileReport report);
+
+    @Override
+    public final Integer call() throws IOException {
+        FileReport report;
+        try (ClusterControl control = ClusterControl.open(dir.open())) {
+            String canonical = Accounts.address(control, address);
+            ClusterImage image = control.image();
+            User user = image.directory().users().get(canonical);
+            if (user == null) {
+                throw new IOException("no user " + canonical);
+            }
+            report = copy(
+                    image,
+                    user,
+                    TransferClient.of(control, user),
+                    spec.commandLine().getErr()::println);
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        if (json.wanted()) {
+            out.println(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(report));
+        } else {
+            TextTable table = new TextTable("FOLDER", "MESSAGES");
+            report.folders()
+                    .forEach(folder -> table.row(
+                            LogText.escaped(folder.name()),
+                            folder.messages() + (folder.known() == 0 ? "" : " new, " + folder.known() + " known")));
+            out.print(report.folders().isEmpty() ? "" : table + "\n");
+            report.notes().forEach(one -> out.println(LogText.escaped("Note: " + one.where() + ": " + one.text())));
+            report.skipped()
+                    .forEach(one -> out.println(LogText.escaped("Skipped: " + one.where() + ": " + one.text())));
+            out.println(summary(report));
+        }
+        out.flush();
+        return report.skipped().isEmpty() ? 0 : 1;
+    }
+}

@@ -1,0 +1,161 @@
+package org.posthouse.cli;
+
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.app.JavaLogging;
+import org.posthouse.app.Machine;
+import picocli.AutoComplete.GenerateCompletion;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/// The command line: `posthouse COMMAND`. Exit status 0 for done, 1 for failed (the reason on standard error),
+/// 2 for wrong arguments.
+@Command(
+        name = "posthouse",
+        description = "A highly available mail cluster: mail servers that move to another machine when theirs dies.",
+        mixinStandardHelpOptions = true,
+        version = "posthouse " + NodeAgent.RELEASE,
+        synopsisSubcommandLabel = "COMMAND",
+        footerHeading = "%nMore commands, with --help of their own:%n",
+        footer = {
+            "  install put the program and its services on this machine",
+            "  demo    the story: mail flows, a machine dies, nothing is lost",
+            "  bench   measure a cluster, side by side with another server",
+            "  faults  long fault campaigns"
+        })
+public final class Main implements Runnable {
+    private static final List<Class<?>> COMMANDS = List.of(
+            SetupCommand.class,
+            RunCommand.class,
+            ClusterCommand.class,
+            UpCommand.class,
+            DownCommand.class,
+            ClusterStatusCommand.class,
+            EventsCommand.class,
+            ValidateCommand.class,
+            CaseCommand.class,
+            PlanCommand.class,
+            MoveGroupCommand.class,
+            GroupCommand.class,
+            ResourceCommand.class,
+            ResourceTypeCommand.class,
+            UserCommand.class,
+            ImportCommand.class,
+            ExportCommand.class,
+            AliasCommand.class,
+            ForwardCommand.class,
+            MailingListCommand.class,
+            LdapCommand.class,
+            OidcCommand.class,
+            QueueCommand.class,
+            TraceCommand.class,
+            QuarantineCommand.class,
+            IncidentCommand.class,
+            RecallCommand.class,
+            BackupCommand.class,
+            RestoreBackupCommand.class,
+            UndeleteCommand.class,
+            FolderCommand.class,
+            DomainCommand.class,
+            DmarcCommand.class,
+            ConnectorCommand.class,
+            FeedCommand.class,
+            ScanningCommand.class,
+            CertificateCommand.class,
+            MetricsCommand.class,
+            AlertCommand.class,
+            NodeCommand.class,
+            ServerCommand.class,
+            FrontEndCommand.class,
+            OperatorsCommand.class,
+            ConsoleCommand.class,
+            RoleCommand.class,
+            TokenCommand.class,
+            WebAccessCommand.class,
+            AppPasswordCommand.class,
+            AuditCommand.class,
+            ApiCommand.class,
+            SettingsCommand.class,
+            UpgradeCommand.class);
+
+    /// These need all others beside them.
+    private static final List<Class<?>> ABOUT_ALL =
+            List.of(RehearseCommand.class, GenerateCompletion.class, HelpCommand.class);
+
+    /// Runs one command and ends the process with its status.
+    public static void main(String[] arguments) {
+        JavaLogging.join();
+        // Without a command there is nothing to do but to say which there are.
+        String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
+        CommandLine line = commandLineFor(given[0]);
+        if (System.out.charset().equals(StandardCharsets.US_ASCII)) {
+            // Without a locale, as under cron, CSV and JSON would lose their other characters.
+            line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+        }
+        int status = line.execute(given);
+        for (ParseResult parsed = line.getParseResult(); parsed != null; parsed = parsed.subcommand()) {
+            for (CommandSpec mixin : parsed.commandSpec().mixins().values()) {
+                if (mixin.userObject() instanceof DirOption dir && Machine.holdsOne(dir.path())) {
+                    FolderOwner.handOver(dir.path());
+                }
+            }
+        }
+        System.exit(status);
+    }
+
+    /// Only the named command, if there is one: reading the options of all takes longer than most of them run.
+    public static CommandLine commandLineFor(String name) {
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> command.getAnnotation(Command.class).name().equals(name))
+                .toList();
+        return named.isEmpty() ? commandLine() : commandLine(named);
+    }
+
+    /// The commands, for tests and campaigns too.
+    public static CommandLine commandLine() {
+        return commandLine(Stream.concat(COMMANDS.stream(), ABOUT_ALL.stream()).toList());
+    }
+
+    private static CommandLine commandLine(List<Class<?>> commands) {
+        IExecutionExceptionHandler oneLine = (failure, command, _) -> {
+            command.getErr().println(command.getColorScheme().errorText("posthouse: " + reason(failure)));
+            if (System.getenv("POSTHOUSE_STACKTRACE") != null) {
+                command.getErr().println(stackTrace(failure));
+            }
+            return command.getCommandSpec().exitCodeOnExecutionException();
+        };
+        CommandLine line = new CommandLine(new Main());
+        commands.forEach(line::addSubcommand);
+        return line.setExecutionExceptionHandler(oneLine)
+                .setExecutionStrategy(CommandAudit::execute)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setUsageHelpAutoWidth(true);
+    }
+
+    @Override
+    public void run() {
+        commandLine().usage(System.out);
+    }
+
+    private static String reason(Throwable failure) {
+        return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    }
+
+    private static String stackTrace(Throwable failure) {
+        StringBuilder text = new StringBuilder();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            text.append(cause).append(System.lineSeparator());
+            for (StackTraceElement frame : cause.getStackTrace()) {
+                text.append("    at ").append(frame).append(System.lineSeparator());
+            }
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,69 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.posthouse.app.CertificateReport;
+import org.posthouse.app.NodeMonitoring;
+import org.posthouse.app.Reports;
+import org.posthouse.app.Troubles;
+import org.posthouse.link.Opening;
+import org.posthouse.monitoring.Activity;
+
+/// Asks a node what [NodeMonitoring] and [CertificateReport] know.
+final class MonitoringClient {
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
+    private static final Duration TEST_DEADLINE = Duration.ofMinutes(3);
+    private static final Duration CERTIFICATES_DEADLINE = Duration.ofSeconds(2);
+
+    private MonitoringClient() {}
+
+    /// Adds certificates, activity and troubles to a status, as far as the nodes' release knows them.
+    static JsonNode complete(JsonNode basic, ClusterControl control) {
+        ObjectNode status = (ObjectNode) basic;
+        addCertificates(status, control);
+        try {
+            status.set(Activity.FIELD, ask(control, Map.of("do", "activity"), DEADLINE, JsonNode.class));
+        } catch (IOException _) {
+            status.putNull(Activity.FIELD);
+        }
+        return Troubles.addTo(status);
+    }
+
+    static NodeMonitoring.Listed alerts(ClusterControl control) throws IOException {
+        return ask(control, Map.of("do", "alerts"), DEADLINE, NodeMonitoring.Listed.class);
+    }
+
+    static List<NodeMonitoring.Tested> test(ClusterControl control, String receiver) throws IOException {
+        return List.of(
+                ask(control, Map.of("do", "test", "receiver", receiver), TEST_DEADLINE, NodeMonitoring.Tested[].class));
+    }
+
+    private static <T> T ask(ClusterControl control, Map<String, String> fields, Duration deadline, Class<T> type)
+            throws IOException {
+        byte[] answer = control.call(
+                node -> node.call(new Opening(NodeMonitoring.KIND, new TreeMap<>(fields)), new byte[0], deadline));
+        return Reports.JSON.readValue(answer, type);
+    }
+
+    /// The certificates, as a node sees them.
+    static CertificateReport certificates(ClusterControl control) throws IOException {
+        return Reports.JSON.readValue(
+                control.<byte[]>call(node -> node.call(
+                        new Opening(CertificateReport.KIND, new TreeMap<>()), new byte[0], CERTIFICATES_DEADLINE)),
+                CertificateReport.class);
+    }
+
+    /// They are left out if the nodes are of a release without this report.
+    private static void addCertificates(ObjectNode status, ClusterControl control) {
+        try {
+            status.set(CertificateReport.KIND, Reports.JSON.valueToTree(certificates(control)));
+        } catch (IOException _) {
+            status.putNull(CertificateReport.KIND);
+        }
+    }
+}

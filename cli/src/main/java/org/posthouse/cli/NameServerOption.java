@@ -1,0 +1,40 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.app.Installation;
+import org.posthouse.app.NameServers;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailProperty;
+import org.posthouse.dns.DnsClient;
+import org.posthouse.dns.MailDns;
+import picocli.CommandLine.Option;
+
+/// `--name-server`, for commands that look at what DNS has of the cluster.
+final class NameServerOption {
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    @Option(
+            names = "--name-server",
+            paramLabel = "ADDRESS[:PORT]",
+            description = "The name server to query, or 'system'. With split-horizon DNS, use an external one"
+                    + " (default: the cluster's name-servers).")
+    private Optional<String> given = Optional.empty();
+
+    /// One that remembers nothing yet.
+    ///
+    /// @throws IOException if there is nobody to ask
+    MailDns client(Installation installation, ClusterImage image) throws IOException {
+        List<InetSocketAddress> servers = given.isPresent()
+                ? DnsClient.servers(MailProperty.NAME_SERVERS.parse(given.get()))
+                : NameServers.of(image, installation.trial());
+        if (servers.isEmpty()) {
+            throw new IOException(
+                    "this cluster asks no name server: name one with --name-server ADDRESS, or " + "'system'");
+        }
+        return new DnsClient(() -> servers, PATIENCE);
+    }
+}

@@ -1,0 +1,384 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.DetachedProcesses;
+import org.posthouse.app.Installation;
+import org.posthouse.app.Machine;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.NodeSetup;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.cluster.Command.AddNode;
+import org.posthouse.cluster.Command.EvictNode;
+import org.posthouse.cluster.Command.SetNodeDuty;
+import org.posthouse.cluster.Command.WriteOffNode;
+import org.posthouse.cluster.NodeDuty;
+import org.posthouse.cluster.Survival;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `posthouse node list|admit|join|add|evict`: who belongs to the cluster; `pause|resume|drain`: what an operator lets
+/// a node do; `write-off`: that one will not be back soon; `run`: be one; `kill|freeze|thaw|start|stop`: what happens
+/// to machines, on a sample cluster.
+@Command(
+        name = "node",
+        mixinStandardHelpOptions = true,
+        description = "Manage nodes. In a sample cluster, also kill, freeze, start and stop nodes and front ends.")
+final class NodeCommand extends OperatorCommand {
+    private static final Duration TAKEN_OVER_MAX = Duration.ofSeconds(30);
+    private static final Duration ROOMLESS_MAX = Duration.ofSeconds(15);
+    private static final Duration DRAINED_MAX = Duration.ofMinutes(5);
+    private static final Duration JOINED_MAX = Duration.ofMinutes(2);
+    private static final Duration EVICTED_MAX = Duration.ofMinutes(30);
+
+    @Command(name = "list", mixinStandardHelpOptions = true, description = "List the nodes.")
+    int list(@Mixin DirOption dir) throws IOException {
+        try (ClusterControl control = ClusterControl.open(dir.open())) {
+            return say(StatusText.nodes(control.status()));
+        }
+    }
+
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description = "Add a node to a running sample cluster and wait until it has joined. Virtual servers with"
+                    + " too few replicas get one there.")
+    int add(
+            @Mixin DirOption dir,
+            @Option(
+                            names = "--witness",
+                            description = "Add a witness: it votes and keeps a log, and hosts nothing, so that two"
+                                    + " nodes survive the loss of one.")
+                    boolean witness)
+            throws IOException {
+        ClusterFolder folder = dir.sample();
+        SampleCluster sample = folder.sample();
+        if (Math.max(sample.nodes(), sample.witnesses()) >= SampleCluster.NODES_MAX) {
+            throw wrong("a sample cluster has had " + SampleCluster.NODES_MAX + " nodes at most");
+        }
+        String name = witness ? sample.nextWitness() : sample.nextNode();
+        try (ClusterControl control = ClusterControl.open(folder)) {
+            // Said again after a failure it does nothing new: the name is the same until the folder has the node.
+            var unused = control.submit(
+                    new AddNode(name, sample.nodeAddress(name), sample.raftPort(), sample.linkPort(), "", witness));
+            folder = witness ? folder.withNextWitness() : folder.withNextNode();
+            ProcessHandle process = SampleProcesses.start(folder, name);
+            control.await(JOINED_MAX, "The start of " + name, status -> state(status, name)
+                    .equals("up"));
+            return say((witness ? "Witness " : "") + name + " (process " + process.pid() + ") has joined.");
+        }
+    }
+
+    @Command(
+            name = "admit",
+            mixinStandardHelpOptions = true,
+            description = "Print a token for 'node join' on a new machine, or one that lost its disk, and wait until"
+                    + " it is used.")
+    int admit(
+            @Mixin DirOption dir,
+            @Mixin Admitting admitting,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--witness",
+                            description = "As a witness: it votes and keeps a log, and hosts nothing, so that two nodes"
+                                    + " and a small machine survive the loss of one. A cluster has one at most.")
+                    boolean witness)
+            throws IOException {
+        admitting.node(dir.machine(), name, witness, this::say);
+        return CommandLine.ExitCode.OK;
+    }
+
+    @Command(
+            name = "join",
+            mixinStandardHelpOptions = true,
+            description = "Join a cluster as a node, using a token. Starts nothing.")
+    int join(@Mixin DirOption dir, @Mixin NodeAddress address, @Mixin TokenOption token) throws IOException {
+        Machine machine = new Machine(dir.path());
+        NewMachine.Joined joined = new NewMachine(machine, address.claims()).join(token.read("node:"));
+        machine.write(joined.file());
+        return say("This machine is " + joined.file().name() + " of "
+                + joined.welcome().clusterName() + ". Run it:\n  posthouse node run --dir " + machine.dir());
+    }
+
+    static String state(JsonNode status, String name) {
+        for (JsonNode node : status.path("nodes")) {
+            if (node.path("name").asText().equals(name)) {
+                return node.path("state").asText();
+            }
+        }
+        return "";
+    }
+
+    @Command(
+            name = "evict",
+            mixinStandardHelpOptions = true,
+            description = "Move everything off a node, up or down, remove it from the cluster and stop it. Its folder"
+                    + " is kept.")
+    int evict(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        Installation folder = dir.open();
+        boolean listed = folder.nodes().containsKey(name);
+        try (ClusterControl control = ClusterControl.open(folder)) {
+            // It may have been admitted on another machine.
+            if (!listed
+                    && !(folder instanceof Machine && control.image().nodes().containsKey(name))) {
+                throw wrong("there is no node '" + name + "' here, but "
+                        + String.join(", ", folder.nodes().keySet()));
+            }
+            // It may have left when this was asked for before, and be listed here still.
+            if (!state(control.status(), name).isEmpty()) {
+                say(control.submit(new EvictNode(name)).message() + ".");
+                if (!wait.wanted()) {
+                    return say("The same command again waits for that, and takes " + name + " off the list here.");
+                }
+                control.await(EVICTED_MAX, "The eviction of " + name, new Eviction(name, this::tell, System::nanoTime));
+            }
+            if (folder instanceof Machine) {
+                new Companions(name).evict(control, this::say);
+            }
+        }
+        switch (folder) {
+            case Machine machine -> {
+                machine.forget(name);
+                return say(name + " has left the cluster. Stop it there; what it held can be deleted.");
+            }
+            case ClusterFolder sample -> {
+                DetachedProcesses.stop(sample.running(name).stream().toList());
+                var unused = sample.without(name);
+                return say(name + " has left the cluster. What it held is in " + sample.process(name)
+                        + " and can be deleted.");
+            }
+        }
+    }
+
+    @Command(name = "kill", mixinStandardHelpOptions = true, description = "Simulate a crash (SIGKILL).")
+    int kill(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        ProcessHandle process = living(dir.sample(), name);
+        process.destroyForcibly();
+        DetachedProcesses.ended(process, Duration.ofSeconds(5));
+        return lost(dir, name, wait, name + " (process " + process.pid() + ") was killed.");
+    }
+
+    /// Somebody is missing now: waits until others have taken over what they can.
+    private int lost(DirOption dir, String name, WaitOption wait, String said) throws IOException {
+        ClusterFolder folder = dir.sample();
+        boolean others = false;
+        for (String other : folder.sample().nodeNames()) {
+            others |= !other.equals(name)
+                    && DetachedProcesses.find(folder.process(other)).isPresent();
+        }
+        if (wait.wanted() && others && folder.sample().nodeNames().contains(name)) {
+            try (ClusterControl control = ClusterControl.open(folder)) {
+                control.await(TAKEN_OVER_MAX, said + " What others take over", status -> takenOver(status, name));
+            }
+        }
+        return say(said);
+    }
+
+    private static boolean takenOver(JsonNode status, String node) {
+        for (JsonNode server : status.path("virtualServers")) {
+            String state = server.path("state").asText();
+            boolean still =
+                    !state.equals("failed") && server.path("owner").asText().equals(node);
+            if (still || state.equals("pending")) {
+                return false;
+            }
+        }
+        return !state(status, node).equals("up");
+    }
+
+    @Command(name = "freeze", mixinStandardHelpOptions = true, description = "Simulate a hang (SIGSTOP).")
+    int freeze(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        ProcessHandle process = living(dir.sample(), name);
+        DetachedProcesses.signal(process, "STOP");
+        return lost(dir, name, wait, name + " (process " + process.pid() + ") is frozen.");
+    }
+
+    @Command(name = "thaw", mixinStandardHelpOptions = true, description = "Continue a frozen process (SIGCONT).")
+    int thaw(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        ProcessHandle process = living(dir.sample(), name);
+        DetachedProcesses.signal(process, "CONT");
+        return back(dir.sample(), name, wait, name + " (process " + process.pid() + ") goes on.");
+    }
+
+    /// Waits until the cluster counts on it again.
+    private int back(ClusterFolder folder, String name, WaitOption wait, String said) throws IOException {
+        if (wait.wanted()) {
+            boolean node = folder.sample().nodeNames().contains(name);
+            try (ClusterControl control = ClusterControl.open(folder)) {
+                control.await(
+                        JOINED_MAX,
+                        said + " That the others hear it",
+                        status -> node ? state(status, name).equals("up") : FrontEndCommand.heard(status, name));
+            }
+        }
+        return say(said);
+    }
+
+    @Command(
+            name = "start",
+            mixinStandardHelpOptions = true,
+            description = "Start a process. A node whose folder is gone gets a new certificate and is rebuilt from"
+                    + " the others.")
+    int start(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        ClusterFolder folder = known(dir.sample(), name);
+        if (DetachedProcesses.find(folder.process(name)).isPresent()) {
+            return say(name + " is running already.");
+        }
+        ProcessHandle process = SampleProcesses.start(folder, name);
+        return back(folder, name, wait, name + " (process " + process.pid() + ") was started.");
+    }
+
+    @Command(name = "stop", mixinStandardHelpOptions = true, description = "Stop a process gracefully (SIGTERM).")
+    int stop(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        ProcessHandle process = living(dir.sample(), name);
+        DetachedProcesses.stop(List.of(process));
+        return lost(dir, name, wait, name + " (process " + process.pid() + ") was stopped.");
+    }
+
+    @Command(
+            name = "pause",
+            mixinStandardHelpOptions = true,
+            description = "Keep a node's virtual servers, but assign it no new ones.")
+    int pause(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name) throws IOException {
+        return submit(dir, new SetNodeDuty(name, NodeDuty.PAUSED));
+    }
+
+    @Command(
+            name = "resume",
+            mixinStandardHelpOptions = true,
+            description = "Return a paused or drained node to service.")
+    int resume(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name) throws IOException {
+        return submit(dir, new SetNodeDuty(name, NodeDuty.ACTIVE));
+    }
+
+    @Command(
+            name = "drain",
+            mixinStandardHelpOptions = true,
+            description = "Move a node's virtual servers to nodes with room, and assign it no new ones.")
+    int drain(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        return submit(
+                dir,
+                new SetNodeDuty(name, NodeDuty.DRAINING),
+                wait,
+                DRAINED_MAX,
+                "That " + name + " owns nothing",
+                new GivenAway(name));
+    }
+
+    /// Whether a virtual server of a status, or one of its replicas, is on its way to another node.
+    static boolean changing(JsonNode server) {
+        return !server.path("move").asText().isEmpty()
+                || !server.path("change").asText().isEmpty();
+    }
+
+    /// That a node owns nothing any more; in vain when nobody has had room for what it has for a while.
+    private static final class GivenAway implements ClusterControl.Condition {
+        private final String node;
+        private Optional<Long> roomless = Optional.empty();
+
+        GivenAway(String node) {
+            this.node = node;
+        }
+
+        @Override
+        public boolean holds(JsonNode status) throws IOException {
+            List<String> kept = new ArrayList<>();
+            for (JsonNode server : status.path("virtualServers")) {
+                if (server.path("owner").asText().equals(node)) {
+                    if (changing(server) || !server.path("heir").asText().isEmpty()) {
+                        roomless = Optional.empty();
+                        return false;
+                    }
+                    kept.add(server.path("name").asText());
+                }
+            }
+            long now = System.nanoTime();
+            roomless = roomless.or(() -> Optional.of(now));
+            if (!kept.isEmpty() && now - roomless.get() > ROOMLESS_MAX.toNanos()) {
+                throw new IOException(node + " takes no more, but keeps " + String.join(", ", kept)
+                        + ": no other node has room. Add one, or let nodes host several ('posthouse group prop "
+                        + kept.getFirst() + "', room)");
+            }
+            return kept.isEmpty();
+        }
+    }
+
+    @Command(
+            name = "write-off",
+            mixinStandardHelpOptions = true,
+            description = "Rebuild a down node's replicas on spare nodes now, without waiting for replace-lost-after."
+                    + " The node may return; 'evict' removes it permanently.")
+    int writeOff(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name, @Mixin WaitOption wait)
+            throws IOException {
+        try (ClusterControl control = ClusterControl.open(dir.open())) {
+            say(control.submit(new WriteOffNode(name)).message() + ".");
+            List<String> stuck = Survival.withoutSpare(control.image(), name);
+            if (!stuck.isEmpty()) {
+                tell("posthouse: no spare node can take its replica of " + String.join(", ", stuck) + ". Bring " + name
+                        + " back, or add a node; the rebuild then starts by itself.");
+                return wait.wanted() ? 1 : 0;
+            }
+            if (wait.wanted()) {
+                control.await(EVICTED_MAX, "the rebuild of its replicas", status -> holdsNothing(status, name));
+            }
+            return 0;
+        }
+    }
+
+    private static boolean holdsNothing(JsonNode status, String node) {
+        for (JsonNode server : status.path("virtualServers")) {
+            boolean changing = !server.path("change").asText().isEmpty();
+            if (changing || server.path("replicas").findValuesAsText("node").contains(node)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Command(name = "run", mixinStandardHelpOptions = true, description = "Run this machine's node in the foreground.")
+    int run(
+            @Mixin DirOption dir,
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = "The node, in a sample cluster.")
+                    Optional<String> name)
+            throws Exception {
+        Precedence.take();
+        NodeSetup setup =
+                switch (dir.open()) {
+                    case Machine machine -> machine.node();
+                    case ClusterFolder sample -> {
+                        String node = name.orElseThrow(() -> wrong("say which node of the sample cluster"));
+                        yield known(sample, node).node(node);
+                    }
+                };
+        RecoveryJournal.requireNone(setup);
+        NodeProcess.run(setup, RemoteCommands::new);
+        return CommandLine.ExitCode.OK;
+    }
+
+    private ProcessHandle living(ClusterFolder folder, String name) throws IOException {
+        return DetachedProcesses.find(known(folder, name).process(name))
+                .orElseThrow(() -> new IOException(name + " is not running"));
+    }
+
+    private ClusterFolder known(ClusterFolder folder, String name) {
+        if (!folder.processes().contains(name)) {
+            throw wrong("there is no '" + name + "' here, but " + String.join(", ", folder.processes()));
+        }
+        return folder;
+    }
+}

@@ -1,0 +1,62 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.net.IDN;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import org.posthouse.directory.ProviderTls;
+import org.posthouse.pop3.OldServer;
+import org.posthouse.pop3.UidlImport;
+import picocli.CommandLine.Option;
+
+/// A user's maildrop on another POP3 server, as an operator names it.
+final class OldMaildrop {
+    private static final Pattern URL =
+            Pattern.compile("(?i)(?:(pop3s?)://)?(?:\\[([0-9a-f:.]+)]|([^\\s:/@]+?)\\.?)(?::(\\d{1,5}))?/?");
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "URL",
+            description = "The old server: pop3s://HOST[:PORT], or pop3://HOST[:PORT] for STLS.")
+    private String from;
+
+    @Option(
+            names = "--login",
+            paramLabel = "NAME",
+            description = "The login name on the old server (default: the address).")
+    private Optional<String> login = Optional.empty();
+
+    @Option(names = "--password", description = "The password on the old server. Visible in the process list.")
+    private Optional<String> password = Optional.empty();
+
+    @Option(names = "--ca", paramLabel = "FILE", description = "Certificates to trust instead of the system's.")
+    private Optional<Path> authorities = Optional.empty();
+
+    /// Asks the server what is in it.
+    List<UidlImport.Old> read(String address) throws IOException {
+        Matcher url = URL.matcher(from.strip());
+        if (!url.matches()) {
+            throw new IOException("--from is pop3s://HOST or pop3://HOST:PORT, and nothing else");
+        }
+        boolean implicitTls = !"pop3".equalsIgnoreCase(url.group(1));
+        int port = url.group(4) != null ? Integer.parseInt(url.group(4)) : implicitTls ? 995 : 110;
+        SSLContext tls =
+                ProviderTls.context(authorities.isPresent() ? ProviderTls.authorities(authorities.get()) : List.of());
+        String secret = password.isPresent() ? password.get() : UserCommand.askPassword();
+        try (OldServer server = new OldServer()) {
+            server.connect(
+                    url.group(2) != null ? url.group(2) : IDN.toASCII(url.group(3)),
+                    port,
+                    implicitTls,
+                    tls.getSocketFactory());
+            return server.messages(login.orElse(address), secret);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException("cannot read " + from + ": " + ProviderTls.reason(e), e);
+        }
+    }
+}

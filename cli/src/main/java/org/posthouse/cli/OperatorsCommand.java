@@ -1,0 +1,128 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.posthouse.app.Machine;
+import org.posthouse.app.OwnFolder;
+import org.posthouse.app.TextTable;
+import org.posthouse.cluster.AccessCommand;
+import org.posthouse.cluster.Outsider;
+import org.posthouse.link.Join;
+import org.posthouse.link.JoinToken;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.wire.TlsIdentity;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `posthouse operator admit|join|list|evict`: who may give commands.
+@Command(name = "operator", mixinStandardHelpOptions = true, description = "Admit, list and evict operators.")
+final class OperatorsCommand extends OperatorCommand {
+    @Command(
+            name = "admit",
+            mixinStandardHelpOptions = true,
+            description = "Print a token for 'operator join', and wait until it is used. Revokes any earlier"
+                    + " certificate with that name.")
+    int admit(
+            @Mixin DirOption dir,
+            @Mixin Admitting admitting,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--restricted",
+                            description = "The operator may not run programs on nodes, or admit or evict anyone.")
+                    boolean restricted)
+            throws IOException {
+        admitting.operator(dir.machine(), (restricted ? Outsider.RESTRICTED : Outsider.OPERATOR) + name, this::say);
+        return CommandLine.ExitCode.OK;
+    }
+
+    @Command(
+            name = "join",
+            mixinStandardHelpOptions = true,
+            description = "Set up this folder for running commands on a cluster, using a token.")
+    int join(@Mixin DirOption dir, @Mixin TokenOption token) throws IOException {
+        Machine machine = new Machine(dir.path());
+        JoinToken parsed = token.read(Outsider.OPERATOR);
+        Path tls = machine.dir().resolve("operator/tls");
+        if (Files.exists(tls.resolve(PeerIdentity.CHAIN_FILE))) {
+            throw new IOException(tls + " is an operator's already: choose another --dir, or move it away");
+        }
+        OwnFolder.make(machine.dir());
+        Admitting.Welcome welcome =
+                Admitting.read(Join.with(parsed, List.of("127.0.0.1"), new byte[0], tls), Admitting.Welcome.class);
+        // No mail client connects to an operator.
+        Files.delete(tls.resolve(TlsIdentity.SERVER_KEY_FILE));
+        Files.delete(tls.resolve(TlsIdentity.SERVER_CHAIN_FILE));
+        machine.know(welcome.nodes());
+        return say("You are " + parsed.peer().replace(':', ' ') + " of " + welcome.clusterName()
+                + ". Try:\n  posthouse status --dir " + machine.dir());
+    }
+
+    /// @param since ISO 8601; `""` where the cluster does not know
+    record Row(String name, String role, String since) {}
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "List the operators. Of those created by 'cluster operator', only admin and the caller are"
+                    + " shown.")
+    int list(@Mixin DirOption dir, @Mixin JsonOption json) throws IOException {
+        try (ClusterControl control = ClusterControl.open(dir.open())) {
+            Collection<Row> rows = known(control).values();
+            TextTable table = new TextTable("OPERATOR", "ROLE", "SINCE");
+            rows.forEach(row -> table.row(row.name, row.role, row.since.isEmpty() ? "-" : row.since));
+            return json.wanted() ? sayJson(rows) : say(table);
+        }
+    }
+
+    private static SortedMap<String, Row> known(ClusterControl control) throws IOException {
+        SortedMap<String, Row> rows = new TreeMap<>();
+        for (String peer : List.of(Outsider.OPERATOR + "admin", control.operator())) {
+            String name = peer.substring(peer.indexOf(':') + 1);
+            if (!LinkServices.nodes(peer)) {
+                rows.put(name, new Row(name, role(peer), ""));
+            }
+        }
+        for (Outsider one : control.image().certificates().outsiders().values()) {
+            if (!one.peer().startsWith(Outsider.FRONT_END)) {
+                Instant since = Instant.ofEpochMilli(one.at()).truncatedTo(ChronoUnit.SECONDS);
+                rows.put(
+                        one.name(),
+                        new Row(one.name(), one.evicted() ? "evicted" : role(one.peer()), since.toString()));
+            }
+        }
+        return rows;
+    }
+
+    private static String role(String peer) {
+        return LinkServices.operators(peer) ? "full" : "restricted";
+    }
+
+    @Command(
+            name = "evict",
+            mixinStandardHelpOptions = true,
+            description = "Remove an operator and revoke all certificates with that name.")
+    int evict(@Mixin DirOption dir, @Parameters(paramLabel = "NAME") String name) throws IOException {
+        String peer = Outsider.OPERATOR + name;
+        try (ClusterControl control = ClusterControl.open(dir.open())) {
+            if (peer.equals(control.operator())) {
+                throw new IOException(name + " is who gives this command. Take another name first: 'posthouse cluster"
+                        + " operator --from-ca --name NAME'");
+            }
+            if (!known(control).containsKey(name)) {
+                tell("No operator '" + name + "' is known; see by 'operator list' that you mean no other.");
+            }
+            return say(control.submit(new AccessCommand.EvictOutsider(peer)).message() + ".");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives this process the processor before others of its machine: a node that is not heard for half a second is taken
+/// for dead, so it must not wait behind forty programs that compute. Root may do so; for others the service manager
+/// does it (docs/install.md). Whoever gave the process another priority already knows better.
+final class Precedence {
+    /// About ten times the share of a process that nobody asked for anything.
+    static final int NICE = -10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Precedence.class);
+    private static final Path SELF = Path.of("/proc/self");
+
+    private Precedence() {}
+
+    /// Takes it, for threads that are there and those to come.
+    static void take() {
+        if (Boolean.getBoolean("posthouse.priority.keep")) {
+            return; // a test that runs a command in its own process would starve those beside it
+        }
+        try {
+            // proc(5), from the third field on: state, parent, process group, session; nice is the 19th.
+            String stat = Files.readString(SELF.resolve("stat"));
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            long pid = ProcessHandle.current().pid();
+            if (Integer.parseInt(fields[16]) != 0 || !renice()) {
+                return;
+            }
+            // Linux shares out by session first (sched(7), autogroup). In a terminal's it would raise the shell too.
+            Path session = SELF.resolve("autogroup");
+            if (fields[3].equals(Long.toString(pid)) && Files.exists(session)) {
+                Files.writeString(session, Integer.toString(NICE));
+            }
+        } catch (IOException e) {
+            LOG.debug("this process gets no more of the processor than others", e);
+        }
+    }
+
+    /// A command line that runs in the background with precedence, in a session of its own. It keeps both if it gives
+    /// up root, and its children inherit them.
+    static List<String> detached(List<String> command) {
+        String script = """
+                { [ "$(nice)" = 0 ] && renice -n "$0" -p $$ && echo "$0" >/proc/self/autogroup; } >/dev/null 2>&1
+                exec "$@"
+                """;
+        return Stream.concat(Stream.of("setsid", "-f", "sh", "-c", script, Integer.toString(NICE)), command.stream())
+                .toList();
+    }
+
+    private static boolean renice() throws IOException {
+        List<String> command = new ArrayList<>(List.of("renice", "-n", Integer.toString(NICE), "-p"));
+        try (Stream<Path> threads = Files.list(SELF.resolve("task"))) {
+            threads.map(thread -> thread.getFileName().toString()).forEach(command::add);
+        }
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try {
+            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            boolean done = process.waitFor() == 0;
+            LOG.debug("{}", said.strip());
+            return done;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+}

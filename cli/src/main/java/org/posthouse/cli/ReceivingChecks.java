@@ -1,0 +1,178 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.posthouse.app.DnsFinding;
+import org.posthouse.app.DnsFinding.State;
+import org.posthouse.app.DnsFinding.Subject;
+import org.posthouse.app.HostNames;
+import org.posthouse.app.MailSite;
+import org.posthouse.app.SendingChecks;
+import org.posthouse.app.ZoneRecords;
+import org.posthouse.dns.MailDns;
+import org.posthouse.dns.OwnNetwork;
+import org.posthouse.transport.PortInspection;
+
+/// What senders and mail programs look up in DNS to reach a domain.
+record ReceivingChecks(MailDns dns, String domain, MailSite site, PolicyFile policyFile) {
+    private static final int HOSTS_MAX = 20;
+
+    /// Fetches the domain's MTA-STS file.
+    interface PolicyFile {
+        /// @param hosts that it has to name
+        /// @return empty where nothing may be fetched
+        Optional<PortInspection.Policy> fetch(List<String> hosts) throws IOException;
+    }
+
+    List<DnsFinding> all() {
+        MailDns.Answer<MailDns.Exchange> exchanges = dns.exchanges(domain);
+        List<String> hosts = exchanges.records().stream()
+                .sorted(Comparator.comparingInt(MailDns.Exchange::preference))
+                .map(exchange -> exchange.host().toLowerCase(Locale.ROOT))
+                .limit(HOSTS_MAX)
+                .toList();
+        List<String> ours = hosts.stream().filter(this::isOurs).toList();
+        Subject mx = new Subject("MX", domain, "Mail for the domain, or some of it, does not come here.");
+        List<DnsFinding> found = new ArrayList<>();
+        if (hosts.isEmpty()) {
+            found.add(mx.lacking(exchanges, State.MISSING));
+        }
+        hosts.forEach(host -> found.add(exchange(mx, host)));
+        ZoneRecords.SERVICES.stream().filter(site.ports()::containsKey).forEach(service -> found.add(service(service)));
+        found.add(reports());
+        found.add(sts(hosts, ours));
+        ours.forEach(host -> found.add(dane(host)));
+        return found;
+    }
+
+    /// Whether a name leads to the cluster alone. Behind NAT, its own names have to be believed.
+    private boolean isOurs(String host) {
+        List<InetAddress> own = new ArrayList<>();
+        site.hosts()
+                .values()
+                .forEach(addresses ->
+                        addresses.forEach(address -> HostNames.address(address).ifPresent(own::add)));
+        if (own.stream().noneMatch(OwnNetwork::isPublic)) {
+            site.hosts().keySet().forEach(name -> own.addAll(dns.addresses(name).records()));
+        }
+        List<InetAddress> addresses =
+                host.isEmpty() ? List.of() : dns.addresses(host).records();
+        return !addresses.isEmpty() && own.containsAll(addresses);
+    }
+
+    private DnsFinding exchange(Subject mx, String host) {
+        if (host.isEmpty()) {
+            return mx.is(State.WRONG, "it says that the domain takes no mail (null MX)");
+        }
+        if (HostNames.address(host).isPresent() || !dns.alias(host).records().isEmpty()) {
+            return mx.is(
+                    State.WRONG,
+                    host + " is an address or an alias (CNAME); an MX names a host with an address of its own");
+        }
+        DnsFinding found = mx.judge(dns.addresses(host), State.MISSING, addresses -> {
+            String where = host + " (" + SendingChecks.text(addresses) + ")";
+            return isOurs(host)
+                    ? mx.is(State.OK, where)
+                    : mx.is(
+                            State.WRONG,
+                            where + " is not this cluster; that is right only if it passes mail on to here");
+        });
+        return found.state() == State.MISSING ? mx.is(State.WRONG, host + " has no address") : found;
+    }
+
+    private DnsFinding service(String service) {
+        Subject subject =
+                new Subject("SRV", "_" + service + "._tcp." + domain, "Users have to type the server's name.");
+        int port = site.ports().get(service);
+        return subject.judge(dns.services(subject.name()), State.OPTIONAL, records -> records.stream()
+                .filter(record -> !record.host().isEmpty() && (record.port() != port || !isForClients(record.host())))
+                .findFirst()
+                .map(record -> subject.is(
+                        State.WRONG,
+                        "it names " + record.host() + ":" + record.port() + ", not port " + port + " of this cluster"))
+                .orElse(subject.is(State.OK, "names no other server")));
+    }
+
+    private boolean isForClients(String host) {
+        return site.clientHost().filter(host::equalsIgnoreCase).isPresent() || isOurs(host);
+    }
+
+    private DnsFinding reports() {
+        Subject subject = new Subject("TLS-RPT", "_smtp._tls." + domain, "Nobody tells you when TLS to you fails.");
+        return subject.judgeText(
+                dns,
+                "v=TLSRPTv1",
+                State.OPTIONAL,
+                text -> text.matches("v=TLSRPTv1\\s*;(.*;)?\\s*rua=(mailto:\\S+@|https://).+")
+                        ? subject.is(State.OK, text)
+                        : subject.is(State.WRONG, "'" + text + "' is not 'v=TLSRPTv1; rua=mailto:ADDRESS'"));
+    }
+
+    private DnsFinding sts(List<String> hosts, List<String> ours) {
+        Subject subject = new Subject("MTA-STS", "_mta-sts." + domain, "Senders do not insist on TLS for its sake.");
+        return subject.judgeText(dns, "v=STSv1", State.OPTIONAL, text -> {
+            if (!PortInspection.announcesPolicy(List.of(text))) {
+                return subject.is(State.WRONG, "'" + text + "' is not 'v=STSv1; id=' and up to 32 letters and digits");
+            }
+            try {
+                return policyFile
+                        .fetch(hosts)
+                        .map(policy -> sts(policy, ours))
+                        .orElse(subject.is(State.UNKNOWN, "a sample cluster fetches no file"));
+            } catch (IOException e) {
+                return subject.is(State.WRONG, "a file at mta-sts." + domain + " is announced, and " + e.getMessage());
+            }
+        });
+    }
+
+    private DnsFinding sts(PortInspection.Policy policy, List<String> ours) {
+        Subject subject = new Subject(
+                "MTA-STS",
+                "mta-sts." + domain,
+                "Gmail, Outlook.com and others bring no mail"
+                        + (policy.enforced() ? "." : " once the mode is enforce."));
+        if (!policy.unnamed().isEmpty()) {
+            return subject.is(State.WRONG, "the file does not name " + String.join(", ", policy.unnamed()));
+        }
+        if (ours.isEmpty() || site.chains().isEmpty()) {
+            return subject.is(State.UNKNOWN, "the file names every MX, but no certificate of theirs was seen");
+        }
+        return site.chains().stream()
+                .flatMap(chain -> PortInspection.distrust(ours, chain).stream())
+                .findFirst()
+                .map(why -> subject.is(State.WRONG, "a front end is not believed: " + why))
+                .orElse(subject.is(State.OK, "the file names every MX"));
+    }
+
+    private DnsFinding dane(String host) {
+        Subject subject = new Subject("DANE", "_25._tcp." + host, "Senders do not insist on TLS for its sake.");
+        MailDns.Answer<MailDns.Tlsa> answer = dns.tlsa(subject.name());
+        return subject.judge(answer, State.OPTIONAL, records -> {
+            for (List<X509Certificate> chain : site.chains()) {
+                if (!PortInspection.passesDane(records, host, chain)) {
+                    return new DnsFinding(
+                            subject.record(),
+                            subject.name(),
+                            State.WRONG,
+                            "no record fits a certificate that is shown now, as after a renewal: publish TLSA "
+                                    + ZoneRecords.tlsa(chain.getFirst()),
+                            "Senders that check DANE bring no mail.");
+                }
+            }
+            if (site.chains().isEmpty()) {
+                return subject.is(State.UNKNOWN, "no front end shows a certificate to compare it with");
+            }
+            return answer.secure()
+                    ? subject.is(State.OK, "fits the certificates")
+                    : subject.is(
+                            State.OPTIONAL,
+                            "it fits, but the zone has no DNSSEC, or the name server asked does not validate");
+        });
+    }
+}

@@ -1,0 +1,60 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import org.posthouse.app.Machine;
+import org.posthouse.app.OwnFolder;
+import org.posthouse.app.Subprocess;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `posthouse run`: a machine's [Supervisor].
+@Command(
+        name = "run",
+        mixinStandardHelpOptions = true,
+        description = "Run and supervise this machine's node and front end without systemd, e.g. in a container.")
+final class RunCommand implements Callable<Integer> {
+    @Mixin
+    private DirOption dir;
+
+    @Option(names = "--detach", description = "Run in the background, with --log-files.")
+    private boolean detach;
+
+    @Option(names = "--log-files", description = "Log to files in run/ instead of standard error.")
+    private boolean logFiles;
+
+    @Option(names = "--stop", description = "Stop what 'run' or 'setup' has started.")
+    private boolean stop;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        Machine machine = dir.thisMachine();
+        DetachedSupervisor other = new DetachedSupervisor(machine);
+        if (stop && !other.running()) {
+            out.println("'posthouse run' is not running for " + machine.dir() + ".");
+        } else if (stop) {
+            other.stop();
+            out.println("Stopped.");
+        } else if (detach) {
+            OwnFolder.make(machine.dir());
+            out.println(other.start());
+        } else {
+            Precedence.take(); // its children inherit that
+            Supervisor supervisor = new Supervisor(machine, Subprocess.launcher(), logFiles);
+            supervisor.start();
+            if (MachineService.of(machine).isEmpty()) {
+                out.println("Waiting for 'posthouse setup' to fill " + machine.dir() + " ...");
+            }
+            supervisor.await();
+        }
+        return 0;
+    }
+}

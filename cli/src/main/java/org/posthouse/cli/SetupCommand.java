@@ -1,0 +1,279 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.posthouse.app.HostNames;
+import org.posthouse.app.Machine;
+import org.posthouse.app.Subprocess;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ClusterSettings;
+import org.posthouse.cluster.Command.AddUser;
+import org.posthouse.directory.Addresses;
+import org.posthouse.link.JoinToken;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// `posthouse setup`: makes this machine a mail server. Each step looks whether it was done already.
+@Command(
+        name = "setup",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Set up and start a mail server on this machine, alone or in a cluster, and check what is left"
+                + " to do. Prompts for missing options. Safe to run again.")
+final class SetupCommand implements Callable<Integer> {
+    private static final Duration UP_MAX = Duration.ofMinutes(5);
+    private static final Duration TOKEN_MAX = Duration.ofMinutes(15);
+
+    @Option(names = "--create", description = "Create a cluster, starting with this machine.")
+    private boolean create;
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name.")
+    private Optional<String> cluster = Optional.empty();
+
+    @Option(names = "--domain", paramLabel = "DOMAIN", description = "Its first mail domain.")
+    private Optional<String> domain = Optional.empty();
+
+    @Option(names = "--user", paramLabel = "NAME", description = "Its first user, who gets the postmaster's mail too.")
+    private Optional<String> user = Optional.empty();
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "A file with that user's password.")
+    private Optional<Path> passwordFile = Optional.empty();
+
+    @Option(names = "--set", paramLabel = "SETTING=VALUE", description = "An initial cluster-wide setting.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(
+            names = "--admit",
+            paramLabel = "NAME",
+            split = ",",
+            description = "On the first machine: print a token for each new machine, and wait until it has joined.")
+    private List<String> admit = List.of();
+
+    @Option(names = "--join", description = "Join a cluster, using a token from --admit.")
+    private boolean join;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "The file that --admit writes the token to (NAME, if this is a folder), and that --join"
+                    + " waits for.")
+    private Optional<Path> tokenFile = Optional.empty();
+
+    @Mixin
+    private SetupNetwork network;
+
+    @Option(names = "--foreground", description = "Keep running like 'posthouse run', for a container.")
+    private boolean foreground;
+
+    @Option(names = "--no-check", description = "Do not check DNS, ports and machines at the end.")
+    private boolean noCheck;
+
+    @Mixin
+    private DirOption dir;
+
+    @Spec
+    private CommandSpec spec;
+
+    private final Starter starter;
+    private Questions questions;
+
+    /// See [ServiceManager#start].
+    interface Starter {
+        String start(Machine machine) throws IOException;
+    }
+
+    private record FirstUser(String address, String password) {}
+
+    SetupCommand() {
+        this(machine -> ServiceManager.of(machine).start());
+    }
+
+    SetupCommand(Starter starter) {
+        this.starter = starter;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (join && (creates() || !admit.isEmpty() || !settings.isEmpty())) {
+            throw new ParameterException(spec.commandLine(), "--join goes with none of the first machine's options");
+        }
+        questions = new Questions(
+                OperatorCommand.terminal(), System.in, spec.commandLine().getOut());
+        Machine machine = dir.thisMachine();
+        if (!admit.isEmpty() && !creates() && machine.nodeFile().isEmpty()) {
+            throw new IOException("--admit is given on the first machine, with sudo; no node is in " + machine.dir());
+        }
+        SetupFolder folder = new SetupFolder(machine, network);
+        boolean fresh = machine.nodeFile().isEmpty();
+        Optional<FirstUser> first = fresh ? write(folder) : Optional.empty();
+        folder.finish();
+        Machine.NodeFile node = machine.nodeFile().orElseThrow();
+        say("This machine is " + (fresh ? "" : "set up already, and stays ") + node.name() + " at " + node.address()
+                + ", in " + machine.dir() + ".");
+        if (!foreground) {
+            say(starter.start(machine));
+            complete(machine, first);
+            return 0;
+        }
+        Precedence.take();
+        Supervisor supervisor = new Supervisor(machine, Subprocess.launcher(), false);
+        supervisor.start();
+        try {
+            complete(machine, first);
+        } catch (IOException | IllegalArgumentException e) {
+            // The other machines may need this one to come up at all.
+            say("The services go on, but setup is not complete: " + e.getMessage());
+        }
+        supervisor.await();
+        return 0;
+    }
+
+    private boolean creates() {
+        return create || cluster.isPresent() || domain.isPresent() || user.isPresent();
+    }
+
+    /// Asks, and writes nothing before all answers are good.
+    private Optional<FirstUser> write(SetupFolder folder) throws IOException {
+        folder.requireUsable();
+        Optional<String> way =
+                join ? Optional.of("join") : Optional.of("create").filter(_ -> creates());
+        if (questions
+                .ask("Create a cluster, or join one", "--create or --join", way, "create", SetupCommand::way)
+                .equals("join")) {
+            folder.join(token());
+            return Optional.empty();
+        }
+        settings.forEach((name, value) ->
+                ClusterSettings.check(name, AllSettings.ofCluster(name, value).value()));
+        Admitting.NodeClaims node = network.checked(Optional.empty());
+        String name = questions.ask("Name of the cluster", "--cluster", cluster, "mail", SetupCommand::clusterName);
+        String mailDomain = questions.ask("Mail domain, such as example.org", "--domain", domain, "", typed -> {
+            if (!HostNames.ascii(typed).contains(".")) {
+                throw new IllegalArgumentException("'" + typed + "' is not a domain like example.org");
+            }
+            return HostNames.bare(typed);
+        });
+        FirstUser first = firstUser(mailDomain);
+        folder.create(node, name, mailDomain);
+        return Optional.of(first);
+    }
+
+    private static String way(String typed) {
+        return switch (typed.toLowerCase(Locale.ROOT)) {
+            case "c", "create" -> "create";
+            case "j", "join" -> "join";
+            default -> throw new IllegalArgumentException("answer create or join");
+        };
+    }
+
+    private static String clusterName(String typed) {
+        if (!typed.matches("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._-]{0,39}")) {
+            throw new IllegalArgumentException("a name has up to 40 letters, digits, blanks, dots and hyphens");
+        }
+        return typed;
+    }
+
+    private FirstUser firstUser(String mailDomain) throws IOException {
+        String address = questions.ask("First user, such as ann", "--user", user, "", typed -> {
+            String[] parts = typed.split("@", 2);
+            return Addresses.canonical(parts[0] + "@" + mailDomain)
+                    .filter(_ -> parts.length == 1 || HostNames.ascii(parts[1]).equals(HostNames.ascii(mailDomain)))
+                    .orElseThrow(() -> new IllegalArgumentException("'" + typed + "' is no address in " + mailDomain));
+        });
+        String password = passwordFile.isPresent()
+                ? TokenOption.text(passwordFile.get(), "password").strip()
+                : questions.password("Password of " + address, "--password-file");
+        if (password.isEmpty()) {
+            throw new IOException("the password of " + address + " is empty");
+        }
+        Accounts.weakness(password, address).ifPresent(why -> say("That password is easily guessed: " + why + "."));
+        return new FirstUser(address, password);
+    }
+
+    private JoinToken token() throws IOException {
+        if (tokenFile.isEmpty()) {
+            String question = "Token, from 'posthouse setup --admit NAME' on the first machine";
+            return TokenOption.parse(
+                    questions.ask(question, "--token-file", Optional.empty(), "", typed -> typed), "node:");
+        }
+        if (Files.notExists(tokenFile.get())) {
+            say("Waiting for a token in " + tokenFile.get() + " ...");
+        }
+        long began = System.nanoTime();
+        while (Files.notExists(tokenFile.get()) && System.nanoTime() - began < TOKEN_MAX.toNanos()) {
+            ClusterControl.pause();
+        }
+        return TokenOption.parse(TokenOption.text(tokenFile.get(), "token"), "node:");
+    }
+
+    /// What needs the running cluster.
+    private void complete(Machine machine, Optional<FirstUser> first) throws IOException {
+        String node = machine.nodeFile().orElseThrow().name();
+        Optional<String> frontEnd = machine.frontEndFile().map(Machine.FrontEndFile::name);
+        try (ClusterControl control = ClusterControl.open(machine)) {
+            control.await(UP_MAX, "the start of " + node, status -> serves(status, node, frontEnd));
+            new Companions(node).register(machine, control);
+            ClusterImage image = control.image();
+            if (image.nodes().size() == 1
+                    && image.directory().users().isEmpty()
+                    && !image.directory().domains().isEmpty()) {
+                populate(control, image, first);
+            }
+            for (String name : admit) {
+                if (image.nodes().containsKey(name)) {
+                    say(name + " is a member already. If it lost its disk: posthouse node admit " + name);
+                } else {
+                    Optional<Path> file = tokenFile.map(path -> Files.isDirectory(path) ? path.resolve(name) : path);
+                    Admitting.forSetup(file).node(machine, name, false, this::say);
+                }
+            }
+            if (admit.isEmpty()) {
+                machine.frontEndFile().ifPresent(file -> say("Mail is served as " + file.hostName() + "."));
+                say("'posthouse console' prints a link that signs you in to the web console.");
+                if (!noCheck) {
+                    say("Checking DNS, ports and machines ...");
+                    say(new StillToDo(machine, control).text());
+                }
+            }
+        }
+    }
+
+    private static boolean serves(JsonNode status, String node, Optional<String> frontEnd) {
+        return NodeCommand.state(status, node).equals("up")
+                && frontEnd.map(name -> FrontEndCommand.heard(status, name)).orElse(true)
+                && status.path("virtualServers")
+                        .valueStream()
+                        .anyMatch(one -> one.path("state").asText().equals("online"));
+    }
+
+    /// The user comes last: a cluster that has one is left alone.
+    private void populate(ClusterControl control, ClusterImage image, Optional<FirstUser> asked) throws IOException {
+        String mailDomain = image.directory().domains().firstKey();
+        FirstUser first = asked.isPresent() ? asked.get() : firstUser(mailDomain);
+        for (var each : settings.entrySet()) {
+            var _ = control.submit(AllSettings.ofCluster(each.getKey(), each.getValue()));
+        }
+        var _ = DomainSigning.of(control, mailDomain).withFirstKeys();
+        String address = Accounts.address(image, first.address());
+        String hash = Accounts.hash(first.password(), image.id(), address);
+        var _ = control.submit(new AddUser(address, hash, Optional.empty(), 0));
+        say(address + " can log in.");
+    }
+
+    private void say(String text) {
+        spec.commandLine().getOut().println(text);
+    }
+}

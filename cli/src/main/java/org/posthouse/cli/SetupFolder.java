@@ -1,0 +1,126 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.posthouse.app.HostNames;
+import org.posthouse.app.Machine;
+import org.posthouse.app.NodeSetup;
+import org.posthouse.app.OwnFolder;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.Outsider;
+import org.posthouse.link.Authority;
+import org.posthouse.link.JoinToken;
+import org.posthouse.link.NewKeys;
+import org.posthouse.replication.Durable;
+
+/// Writes the folder of a machine with a node, a front end and an operator. `node.json` comes last, so a setup that
+/// was cut short begins again.
+record SetupFolder(Machine machine, SetupNetwork network) {
+    /// Marks a folder whose content is from an unfinished setup.
+    static final String BEGUN = "setup-begun";
+
+    /// Marks, in a front end's folder, that it is meant to share its machine with a node.
+    static final String BESIDE_NODE = "beside-node";
+
+    private static final String FIRST_NODE = "n1";
+
+    /// Before anything is asked.
+    ///
+    /// @throws IOException if the folder cannot be written, or holds something else
+    void requireUsable() throws IOException {
+        if (Files.isDirectory(machine.dir()) && Files.isReadable(machine.dir())) {
+            try (var content = Files.list(machine.dir())) {
+                List<String> names = content.map(path -> path.getFileName().toString())
+                        .filter(name -> !name.matches("\\..*|lost\\+found|" + Supervisor.FOLDER))
+                        .toList();
+                if (!names.isEmpty()
+                        && (!names.contains(BEGUN)
+                                || Files.exists(machine.nodeFolder().resolve("raft")))) {
+                    throw new IOException(machine.dir() + " is not empty: choose another --dir, or empty it");
+                }
+            }
+        }
+        try {
+            OwnFolder.make(machine.dir());
+            if (!Files.isWritable(machine.dir())) {
+                throw new AccessDeniedException(machine.dir().toString());
+            }
+        } catch (AccessDeniedException e) {
+            throw new IOException("this account may not write " + machine.dir() + ": use sudo, or another --dir", e);
+        }
+    }
+
+    /// For the first machine of a cluster.
+    void create(Admitting.NodeClaims node, String cluster, String domain) throws IOException {
+        NewMachine made = new NewMachine(machine, node);
+        FirstPlan plan = made.plan(cluster, FIRST_NODE, List.of("vs1"), List.of(domain));
+        Companions companions = new Companions(FIRST_NODE);
+        begin();
+        Machine.NodeFile file = made.create(plan, companions.operatorPeer());
+        if (network.frontEnd()) {
+            String host = network.hostName().orElse(Companions.hostName(domain));
+            NewMachine.certify(
+                    Authority.open(machine.authority()),
+                    companions.frontEndPeer(),
+                    List.of(host),
+                    machine.frontEndFolder());
+            frontEnd(file, host, domain);
+        }
+        machine.write(file);
+    }
+
+    /// For a further one.
+    void join(JoinToken token) throws IOException {
+        NewKeys operator = new NewKeys();
+        NewKeys frontEnd = new NewKeys();
+        Map<String, NewKeys.Request> keys = new TreeMap<>(Map.of(Outsider.OPERATOR, operator.request()));
+        if (network.frontEnd()) {
+            keys.put(Outsider.FRONT_END, frontEnd.request());
+        }
+        Admitting.NodeClaims node = network.checked(Optional.of(token))
+                .with(new Companions.Wanted(keys, network.hostName().orElse("")));
+        begin();
+        NewMachine.Joined joined = new NewMachine(machine, node).join(token);
+        Companions companions = new Companions(joined.file().name());
+        Map<String, NewKeys.Issued> issued = joined.welcome().companions();
+        operator.save(issued.get(companions.operatorPeer()), machine.dir().resolve("operator/tls"));
+        machine.know(joined.welcome().nodes());
+        machine.know(joined.file().name(), node.address(), node.linkPort());
+        NewKeys.Issued forFrontEnd = issued.get(companions.frontEndPeer());
+        if (forFrontEnd != null) {
+            frontEnd.save(forFrontEnd, machine.frontEndFolder().resolve("tls"));
+            frontEnd(joined.file(), forFrontEnd.host(), joined.welcome().domain());
+        }
+        machine.write(joined.file());
+    }
+
+    private void begin() throws IOException {
+        Durable.write(machine.dir().resolve(BEGUN), new byte[0]);
+        // An earlier attempt may have been to create a cluster.
+        Files.deleteIfExists(machine.nodeFolder().resolve(NodeSetup.FORMING));
+        Files.deleteIfExists(MachineService.FRONT_END.file(machine));
+    }
+
+    private void frontEnd(Machine.NodeFile node, String hostName, String domain) throws IOException {
+        Durable.write(machine.frontEndFolder().resolve(BESIDE_NODE), new byte[0]);
+        machine.write(new Machine.FrontEndFile(
+                node.cluster(),
+                new Companions(node.name()).frontEnd(),
+                network.listen(),
+                network.clientPorts(),
+                hostName,
+                HostNames.ascii(domain.isEmpty() ? hostName : domain),
+                machine.known()));
+    }
+
+    /// From now on the services may start.
+    void finish() throws IOException {
+        FolderOwner.handOver(machine.dir());
+        Files.deleteIfExists(machine.dir().resolve(BEGUN));
+    }
+}

@@ -1,0 +1,183 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.posthouse.frontend.FrontEndSettings.Port;
+import org.posthouse.link.JoinToken;
+import picocli.CommandLine.Option;
+
+/// The addresses and ports of a machine that is being set up. All have defaults.
+final class SetupNetwork {
+    private static final String REPLICATION = "replication";
+    private static final String LINK = "link";
+    private static final int PORT_MAX = 65_535;
+    private static final Path ROUTES = Path.of("/proc/net/route");
+    private static final Map<String, Integer> USUAL = Map.of(
+            REPLICATION,
+            2800,
+            LINK,
+            2801,
+            "smtp",
+            25,
+            "submission",
+            587,
+            "submissions",
+            465,
+            "imap",
+            143,
+            "imaps",
+            993);
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST",
+            description = "This machine's permanent address in the cluster (default: its address on the default"
+                    + " route, or on the route to the cluster).")
+    private Optional<String> address = Optional.empty();
+
+    @Option(
+            names = "--host-name",
+            paramLabel = "NAME",
+            converter = Converters.Host.class,
+            description = "The name that mail programs and other servers use (default: mail.DOMAIN).")
+    private Optional<String> hostName = Optional.empty();
+
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST",
+            description = "The address that the front end listens on (default: all).")
+    private String listen = "0.0.0.0";
+
+    @Option(
+            names = "--port",
+            paramLabel = "SERVICE=PORT",
+            split = ",",
+            description = "Override ports, e.g. smtp=2025,link=3801; 0 for none.")
+    private Map<String, Integer> given = new TreeMap<>();
+
+    @Option(names = "--no-front-end", description = "Only a node: front ends run on other machines.")
+    private boolean noFrontEnd;
+
+    boolean frontEnd() {
+        return !noFrontEnd;
+    }
+
+    Optional<String> hostName() {
+        return hostName;
+    }
+
+    String listen() {
+        return listen;
+    }
+
+    /// The front end's, by the words of [Port].
+    SortedMap<String, Integer> clientPorts() throws IOException {
+        SortedMap<String, Integer> ports = ports();
+        ports.keySet().removeAll(List.of(REPLICATION, LINK));
+        return ports;
+    }
+
+    private SortedMap<String, Integer> ports() throws IOException {
+        SortedMap<String, Integer> ports = new TreeMap<>(USUAL);
+        for (var each : given.entrySet()) {
+            String service = each.getKey().strip().toLowerCase(Locale.ROOT);
+            boolean ofClients = service.equals("http")
+                    || Stream.of(Port.values()).anyMatch(port -> port.word().equals(service));
+            if (!ofClients && !USUAL.containsKey(service)) {
+                throw new IOException("--port knows no '" + service + "', but " + String.join(", ", ports.keySet()));
+            }
+            if (each.getValue() < (ofClients ? 0 : 1) || each.getValue() > PORT_MAX) {
+                throw new IOException(each.getValue() + " is no port for " + service);
+            }
+            ports.put(service, each.getValue());
+        }
+        return ports;
+    }
+
+    /// Where the node is to be reached.
+    ///
+    /// @param token of the cluster that it joins
+    /// @throws IOException if it or the front end could not listen
+    Admitting.NodeClaims checked(Optional<JoinToken> token) throws IOException {
+        String host = address.isPresent() ? address.get() : token.isPresent() ? toward(token.get()) : ownAddress();
+        InetAddress own = new InetSocketAddress(host, 0).getAddress();
+        if (own == null || own.isAnyLocalAddress() || obstacle(host, 0).isPresent()) {
+            throw new IOException(host + " is no address of this machine: give one with --address");
+        }
+        SortedMap<String, Integer> ports = ports();
+        Map<Integer, String> taken = new TreeMap<>();
+        for (var each : ports.entrySet()) {
+            String service = each.getKey();
+            boolean ofNode = service.equals(REPLICATION) || service.equals(LINK);
+            if (each.getValue() > 0 && (ofNode || frontEnd())) {
+                Optional<String> why = Optional.ofNullable(taken.put(each.getValue(), service))
+                        .map(other -> "it is also given for " + other)
+                        .or(() -> obstacle(ofNode ? host : listen, each.getValue()));
+                if (why.isPresent()) {
+                    throw new IOException("cannot listen on port " + each.getValue() + " for " + service + ": "
+                            + why.get() + ". Stop the program that has it ('ss -ltnp' names it), use sudo for ports"
+                            + " below 1024, or take another with --port " + service + "=PORT");
+                }
+            }
+        }
+        return new Admitting.NodeClaims(host, ports.get(REPLICATION), ports.get(LINK));
+    }
+
+    /// Why nobody can listen there now.
+    static Optional<String> obstacle(String host, int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(host, port));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Connecting a datagram socket chooses a route and sends nothing.
+    private static String toward(JoinToken token) throws IOException {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(token.host(), token.port()));
+            return text(socket.getLocalAddress());
+        } catch (IOException e) {
+            throw new IOException("there is no way from here to " + token.host() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String ownAddress() throws IOException {
+        List<String> routes = Files.isReadable(ROUTES) ? Files.readAllLines(ROUTES) : List.of();
+        List<InetAddress> found = new ArrayList<>();
+        for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
+            if (each.isUp() && !each.isLoopback()) {
+                boolean byDefault = routes.stream().anyMatch(line -> line.startsWith(each.getName() + "\t00000000\t"));
+                // The JDK lists an interface's primary address last.
+                found.addAll(
+                        byDefault ? 0 : found.size(),
+                        each.inetAddresses().toList().reversed());
+            }
+        }
+        return text(found.stream()
+                .filter(one -> !one.isLinkLocalAddress())
+                .min(Comparator.comparing(one -> !(one instanceof Inet4Address)))
+                .orElse(InetAddress.getLoopbackAddress()));
+    }
+
+    private static String text(InetAddress address) {
+        return address.getHostAddress().replaceFirst("%.*", "");
+    }
+}

@@ -1,0 +1,159 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.posthouse.app.Build;
+import org.posthouse.app.DetachedProcesses;
+import org.posthouse.app.Machine;
+import org.posthouse.app.OwnFolder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs a machine's node and front end where systemd does not, and starts them again when they end. It holds
+/// `run/lock`. Other processes ask it by making a file, `run/stop` or `run/restart-node`, which it deletes when done.
+final class Supervisor implements AutoCloseable {
+    static final String FOLDER = "run";
+    static final String STOP = "stop";
+    static final String RESTART = "restart-";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+    private static final Duration BETWEEN_STARTS = Duration.ofSeconds(10);
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(30);
+    private static final int LOCK_TRIES = 4;
+
+    private final Machine machine;
+    private final String launcher;
+    private final boolean logFiles;
+    private final Map<MachineService, Process> children = new EnumMap<>(MachineService.class);
+    private final Map<MachineService, Long> started = new EnumMap<>(MachineService.class);
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile boolean closed;
+
+    /// @param logFiles whether each logs into its folder, instead of to standard error
+    Supervisor(Machine machine, String launcher, boolean logFiles) {
+        this.machine = machine;
+        this.launcher = launcher;
+        this.logFiles = logFiles;
+    }
+
+    static Path file(Machine machine, String name) {
+        return machine.dir().resolve(FOLDER).resolve(name);
+    }
+
+    static FileChannel lockFile(Machine machine) throws IOException {
+        return FileChannel.open(
+                file(machine, "lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /// Begins, and goes on until it is closed or this process ends. What is set up later is started then.
+    ///
+    /// @throws IOException if another one runs for this folder
+    void start() throws IOException {
+        OwnFolder.make(machine.dir());
+        Files.createDirectories(machine.dir().resolve(FOLDER));
+        FileChannel lock = lockFile(machine);
+        // Whoever looks whether one runs holds the lock for a moment.
+        for (int tries = 1; lock.tryLock() == null; tries++) {
+            if (tries == LOCK_TRIES) {
+                lock.close();
+                throw new IOException("'posthouse run' is running already for " + machine.dir());
+            }
+            ClusterControl.pause();
+        }
+        FolderOwner.handOver(machine.dir());
+        Files.deleteIfExists(file(machine, STOP));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "end-supervisor"));
+        Thread.ofPlatform().name("supervisor").start(() -> supervise(lock));
+    }
+
+    private void supervise(FileChannel lock) {
+        try {
+            try (lock) {
+                while (!closed && !Files.exists(file(machine, STOP))) {
+                    MachineService.of(machine).forEach(this::tend);
+                    ClusterControl.pause();
+                }
+                stop(MachineService.FRONT_END);
+                stop(MachineService.NODE);
+            }
+            Files.deleteIfExists(file(machine, STOP));
+        } catch (IOException e) {
+            LOG.error("The supervisor ends.", e);
+        } finally {
+            ended.complete(null);
+        }
+    }
+
+    private void tend(MachineService service) {
+        Path request = file(machine, RESTART + service.word());
+        Process child = children.get(service);
+        try {
+            if (Files.exists(request)) {
+                stop(service);
+                started.remove(service);
+                Files.delete(request);
+            } else if (child != null && !child.isAlive()) {
+                LOG.warn("The {} ended with status {}; it is started again.", service.word(), child.exitValue());
+                children.remove(service);
+            }
+            boolean due = !started.containsKey(service)
+                    || System.nanoTime() - started.get(service) > BETWEEN_STARTS.toNanos();
+            if (due && !children.containsKey(service)) {
+                started.put(service, System.nanoTime());
+                children.put(service, launch(service));
+            }
+        } catch (IOException e) {
+            LOG.error("The {} cannot be started.", service.word(), e);
+        }
+    }
+
+    private Process launch(MachineService service) throws IOException {
+        List<String> command =
+                List.of(launcher, service.word(), "run", "--dir", machine.dir().toString());
+        ProcessBuilder builder = new ProcessBuilder(FolderOwner.as(machine.dir(), command))
+                .directory(machine.dir().toFile())
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        Map<String, String> environment = builder.environment();
+        environment.put(Build.INSTALLED, launcher);
+        environment.put("POSTHOUSE_NO_BUILD", "1");
+        // RocksDB unpacks its library there; in /tmp each process that is killed would leave a copy.
+        environment.putIfAbsent(
+                "ROCKSDB_SHAREDLIB_DIR", machine.dir().resolve(FOLDER).toString());
+        if (logFiles) {
+            String options = " -Dposthouse.log.to=FILE -Dposthouse.log=" + FOLDER + "/" + service.word() + ".log";
+            environment.merge("POSTHOUSE_JAVA_OPTS", options, String::concat);
+        }
+        return builder.start();
+    }
+
+    private void stop(MachineService service) {
+        Process child = children.remove(service);
+        if (child != null) {
+            child.destroy();
+            if (!DetachedProcesses.ended(child.toHandle(), STOP_WITHIN)) {
+                DetachedProcesses.ended(child.destroyForcibly().toHandle(), STOP_WITHIN);
+            }
+        }
+    }
+
+    /// Waits until it was stopped.
+    void await() {
+        ended.join();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        await();
+    }
+}

@@ -1,0 +1,198 @@
+package org.posthouse.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.posthouse.app.ByteSize;
+import org.posthouse.cli.UserTable.Column;
+import org.posthouse.cli.UserTable.Row;
+import org.posthouse.cli.UserTable.Table;
+import org.posthouse.directory.LdifAccount;
+import org.posthouse.mail.Charsets;
+import org.posthouse.wire.TextFile;
+
+/// Recognises a file of users by its content, and reads those of other servers as if they were a [UserTable].
+final class UserFile {
+    private static final int BYTES_MAX = 32 << 20;
+    private static final Pattern LDIF = Pattern.compile("(?i)dn:[: ].*|dn:\\w+=.*|version: *1\\s*");
+    private static final Pattern SEARCH_FAILED = Pattern.compile("result: ([1-9]\\d* [\\w ]{1,60})");
+    private static final Pattern PASSWD = Pattern.compile("\\s*[^\\s:,;]+:\\S.*");
+    private static final Pattern VIRTUAL = Pattern.compile("(?=.*@)[^\\s,;]++\\s.+");
+    private static final Pattern QUOTA_RULE =
+            Pattern.compile("quota_(?:rule=\\*:\\S*?(storage|bytes)|storage_size)=([^\\s:]+)");
+
+    private record Line(int number, StringBuilder buffer) {
+        String text() {
+            return buffer.toString();
+        }
+    }
+
+    private UserFile() {}
+
+    /// @throws IOException if it cannot be read, or holds no users; the message says why
+    static Table read(Path file) throws IOException {
+        if (!Files.exists(file) || Files.isDirectory(file)) {
+            throw new IOException(file + " is no file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] saved = in.readNBytes(BYTES_MAX + 1);
+            if (saved.length > BYTES_MAX) {
+                throw new IllegalArgumentException("larger than " + new ByteSize(BYTES_MAX) + "; split it");
+            }
+            return parse(new String(TextFile.utf8(saved), Charsets.UNSAID));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    static Table parse(String text) {
+        if (text.isBlank()) {
+            throw new IllegalArgumentException("the file is empty");
+        }
+        if (text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException(
+                    "this is no text; save a spreadsheet as CSV, and give Postfix's table, not its .db");
+        }
+        List<Line> lines = new ArrayList<>();
+        text.lines().forEach(line -> lines.add(new Line(lines.size() + 1, new StringBuilder(line))));
+        List<Line> filled = lines.stream()
+                .filter(line -> !line.text().isBlank() && !line.text().strip().startsWith("#"))
+                .toList();
+        String first = filled.stream()
+                .map(Line::text)
+                .filter(line -> !line.startsWith(" "))
+                .findFirst()
+                .orElse("");
+        if (LDIF.matcher(first).matches()) {
+            return ldif(unfolded(lines, 1));
+        }
+        try {
+            return UserTable.parse(text);
+        } catch (IllegalArgumentException noTable) {
+            if (PASSWD.matcher(first).matches()) {
+                return new Table(
+                        "passwd-file", filled.stream().map(UserFile::passwd).toList(), List.of());
+            }
+            List<Line> entries = unfolded(filled, 0);
+            if (first.matches("[^\\s,;]+(\\s.*)?")
+                    && entries.stream()
+                            .anyMatch(line -> VIRTUAL.matcher(line.text()).matches())) {
+                return virtual(entries);
+            }
+            throw noTable;
+        }
+    }
+
+    /// A line that begins with white space continues the one before.
+    private static List<Line> unfolded(List<Line> lines, int dropped) {
+        List<Line> whole = new ArrayList<>();
+        for (Line line : lines) {
+            String text = line.text();
+            if (!whole.isEmpty() && !text.isBlank() && Character.isWhitespace(text.charAt(0))) {
+                whole.getLast().buffer().append(text, dropped, text.length());
+            } else {
+                whole.add(line);
+            }
+        }
+        return whole;
+    }
+
+    /// `user:password:uid:gid:gecos:home:shell:extra fields`
+    private static Row passwd(Line line) {
+        String[] fields = line.text().strip().split(":", 8);
+        if (fields.length < 2) {
+            return Row.wrong(line.number(), "a line of a passwd-file is like 'ann@example.org:{SCHEME}hash'");
+        }
+        String extra = fields.length == 8 ? fields[7] : "";
+        Map<Column, String> cells = new EnumMap<>(Column.class);
+        cells.put(Column.ADDRESS, fields[0]);
+        cells.put(Column.PASSWORD_HASH, fields[1].replaceFirst("^[!*]+|^x$", ""));
+        if (fields[1].startsWith("!") || extra.matches("(.* )?nologin\\b.*")) {
+            cells.put(Column.ENABLED, "no");
+        }
+        Matcher rule = QUOTA_RULE.matcher(extra);
+        if (rule.find()) {
+            boolean kilobytes = "storage".equals(rule.group(1)) && rule.group(2).matches("\\d+");
+            cells.put(Column.QUOTA, rule.group(2) + (kilobytes ? "K" : ""));
+        }
+        return new Row(line.number(), cells, "");
+    }
+
+    /// `virtual_alias_maps`, and `virtual_mailbox_maps` with its paths.
+    private static Table virtual(List<Line> lines) {
+        List<Row> rows = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        for (Line line : lines) {
+            String[] parts = line.text().strip().split("\\s+", 2);
+            if (parts.length < 2 || parts[0].startsWith("/")) {
+                rows.add(Row.wrong(
+                        line.number(), "a line of a virtual table is an address, not a pattern, and its targets"));
+            } else if (!line.text().contains("@") && parts[0].contains(".")) {
+                warnings.add("Line " + line.number() + " is taken for a domain and skipped: " + parts[0] + ".");
+            } else if (parts[0].contains("@") && parts[1].matches("(?=.*/)[^\\s,|:\"]+")) {
+                rows.add(new Row(line.number(), Map.of(Column.ADDRESS, parts[0]), ""));
+            } else {
+                rows.add(new Row(
+                        line.number(),
+                        Map.of(Column.ADDRESS, parts[0].replaceFirst(":$", ""), Column.TARGETS, parts[1]),
+                        ""));
+            }
+        }
+        return new Table("Postfix table", rows, warnings);
+    }
+
+    private static Table ldif(List<Line> lines) {
+        SortedMap<Integer, List<String>> entries = new TreeMap<>();
+        List<String> warnings = new ArrayList<>();
+        for (Line line : lines) {
+            String text = line.text();
+            Matcher failed = SEARCH_FAILED.matcher(text);
+            if (failed.matches()) {
+                warnings.add("Users may be missing: on line " + line.number() + ", ldapsearch ended with '"
+                        + failed.group(1) + "'.");
+            }
+            if (text.regionMatches(true, 0, "dn:", 0, 3)) {
+                entries.put(line.number(), new ArrayList<>());
+            }
+            if (!entries.isEmpty() && !text.isBlank() && !text.startsWith("#") && !text.equals("-")) {
+                entries.lastEntry().getValue().add(text);
+            }
+        }
+        List<Row> rows = new ArrayList<>();
+        entries.forEach((line, entry) -> {
+            try {
+                LdifAccount account = LdifAccount.parse(entry, Instant.now());
+                if (!account.addresses().isEmpty()) {
+                    rows.add(new Row(
+                            line,
+                            Map.of(
+                                    Column.ADDRESS, account.addresses().getFirst(),
+                                    Column.ALIASES, String.join(",", account.addresses()),
+                                    Column.PASSWORD_HASH, account.password(),
+                                    Column.QUOTA, account.quota(),
+                                    Column.FORWARD, String.join(",", account.forward()),
+                                    Column.ENABLED, account.disabled() ? "no" : ""),
+                            ""));
+                }
+            } catch (IllegalArgumentException e) {
+                rows.add(Row.wrong(line, e.getMessage()));
+            }
+        });
+        rows.forEach(row -> entries.remove(row.line()));
+        if (!entries.isEmpty()) {
+            warnings.add("Groups, contacts and entries without a mail address are skipped: "
+                    + UserTable.lineNumbers(entries.keySet()) + ".");
+        }
+        return new Table("LDIF", rows, warnings);
+    }
+}

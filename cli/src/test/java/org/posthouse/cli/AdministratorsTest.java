@@ -1,0 +1,311 @@
+package org.posthouse.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.Role;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.FrontEndProcess;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.Reports;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.app.TraceLine;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.ResourceTypes;
+import org.posthouse.frontend.FrontEnd;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.RsaKey;
+import org.posthouse.testkit.ScramClient;
+import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.ServerTrust;
+
+/// Roles, people's own page and the audit log through a front end, with a node in this process. One held message is
+/// for ann and bob of example.org, and for eva of other.example.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AdministratorsTest {
+    private static final String PASSWORD = "lantern-harbor";
+    private static final String ANN = "ann@example.org";
+    private static final String BOB = "bob@example.org";
+    private static final String EVA = "eva@other.example";
+    private static final String BOSS = "boss@example.org";
+
+    private final SSLContext tls = ServerTrust.unchecked();
+    private ClusterFolder cluster;
+    private NodeAgent node;
+    private FrontEnd frontEnd;
+    private int base;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        base = FreePorts.base(
+                List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
+        cluster = ClusterFolder.create(
+                folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 1, 1, 1, 1, List.of()));
+        node = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
+        Typed.noteProcess(cluster);
+        frontEnd = FrontEndProcess.start(cluster.frontEnd("f1"));
+        try (ClusterControl control = ClusterControl.open(cluster)) {
+            control.awaitReport(Wait.PATIENCE);
+            var _ = control.submit(new Command.AddDomain("other.example"));
+            String hash = Accounts.hash(PASSWORD, "", "");
+            Accounts.add(
+                    control,
+                    Stream.of(ANN, BOB, EVA, BOSS)
+                            .map(user -> new Command.AddUser(user, hash, Optional.empty(), 0))
+                            .toList());
+        }
+        Wait.until(
+                "types of resources", () -> !ResourceTypes.known(node.image()).isEmpty());
+        type("role grant " + BOSS + " cluster");
+        type("resource create vs1/words --type content-scanner --online --property engine=filter"
+                + " --property blocked-words=jackpot");
+        type("scan rule add words --kind word --action quarantine");
+        try (SmtpClient smtp = SmtpClient.connect(SmtpClient.Protocol.SMTP, atNode(25), Wait.PATIENCE)) {
+            smtp.open("prize@far.example", List.of(ANN, BOB, EVA));
+            smtp.content("Subject: private affair\r\n\r\njackpot\r\n".getBytes(UTF_8));
+            assertThat(smtp.reply().code()).isEqualTo(250);
+        }
+        Wait.until("the front end", () -> !node.status().frontEnds().isEmpty());
+    }
+
+    @AfterAll
+    void stop() {
+        try (NodeAgent _ = node;
+                FrontEnd _ = frontEnd) { // Both are closed, if they were started.
+        }
+    }
+
+    private InetSocketAddress atNode(int port) {
+        return new InetSocketAddress("127.0.0.11", base + port);
+    }
+
+    private String type(String words) {
+        return Typed.on(Main.commandLineFor(words.split(" ")[0]), cluster.dir(), words)
+                .done()
+                .strip();
+    }
+
+    /// A script or a browser.
+    private final class Client {
+        private final Map<String, String> headers = new HashMap<>(Map.of("Sec-Fetch-Site", "same-origin"));
+
+        String get(int status, String path) throws IOException {
+            return send(status, "GET", path, "");
+        }
+
+        /// JSON is written with `'` for `"`.
+        String post(int status, String path, String body) throws IOException {
+            return send(status, "POST", path, body.replace('\'', '"'));
+        }
+
+        private String send(int status, String method, String path, String body) throws IOException {
+            try (Socket socket = tls.getSocketFactory()
+                    .createSocket("127.0.0.1", cluster.sample().httpsPort("f1"))) {
+                socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
+                socket.setTcpNoDelay(true);
+                var response = new HttpConnection(socket, 1 << 20)
+                        .send(method, URI.create("https://127.0.0.1" + path), headers, body.getBytes(UTF_8));
+                assertThat(response.status())
+                        .as("%s: %s", path, response.body())
+                        .isEqualTo(status);
+                response.headers().getOrDefault("Set-Cookie", List.of()).stream()
+                        .filter(cookie -> cookie.matches("__Host-(session|mail)=.*"))
+                        .forEach(cookie -> headers.put("Cookie", cookie.split(";")[0]));
+                return response.body();
+            }
+        }
+    }
+
+    private Client script(String options) {
+        Client client = new Client();
+        client.headers.put("Authorization", "Bearer " + type("token create " + options));
+        return client;
+    }
+
+    private Client browser(String user) throws IOException {
+        Client client = new Client();
+        client.post(303, "/sign-in", "address=" + user + "&password=" + PASSWORD);
+        return client;
+    }
+
+    private String audit(String filter, String expected) {
+        Wait.until(expected, () -> type("audit " + filter).contains(expected), () -> type("audit"));
+        return type("audit " + filter);
+    }
+
+    @Test
+    void aDomainsAdministratorSeesAndChangesOneDomain() throws IOException {
+        Client admin = script("other --scope domain --domain other.example");
+        try (ImapClient _ = ImapClient.login(atNode(143), BOSS, PASSWORD, Wait.PATIENCE)) {
+            assertThat(admin.get(200, "/api/user/sessions")).doesNotContain(BOSS);
+        }
+        for (String list : List.of("user/list", "domain/list", "quarantine/list", "quarantine/show", "incident/list")) {
+            assertThat(admin.get(200, "/api/" + list)).contains("other.example").doesNotContain("example.org");
+        }
+        admin.get(403, "/api/quarantine/list?recipient=" + ANN);
+        admin.post(403, "/api/user/sign-out", "{'address': '" + ANN + "'}");
+        admin.post(400, "/api/quarantine/delete", "{}");
+
+        admin.post(200, "/api/quarantine/delete", "{'kind': 'word'}");
+        assertThat(type("quarantine list --json")).contains(ANN).doesNotContain(EVA);
+        assertThat(audit("--who token:other", "quarantine delete kind=word")).contains("127.0.0.1  api", "[denied");
+    }
+
+    @Test
+    void aTraceShowsOnlyTheCallersRecipients() {
+        var scope = new DomainScope(new Caller(ANN, Role.DOMAIN, List.of("bücher.example"), ""));
+        String ours = "Eva@xn--bcher-kva.example";
+        assertThat(scope.cut(new TraceLine(1, "a", "n1", "sent", "", "", List.of(BOB))))
+                .isEmpty();
+        assertThat(scope.cut(new TraceLine(1, "a", "n1", "sent", "x@far.example", "by " + BOB, List.of(BOB, ours)))
+                        .toString())
+                .contains(ours)
+                .doesNotContain(BOB);
+        assertThat(scope.cut(new TraceLine(1, "a", "n1", "sent", ours, "", List.of(BOB)))
+                        .toString())
+                .contains(BOB);
+        for (TraceLine passedOn : List.of(
+                new TraceLine(1, "a", "n1", "forwarded", ours, "by " + ANN, List.of(BOB)),
+                new TraceLine(1, "a.b", "n1", "sent", ours, "250 <" + BOB + ">", List.of(BOB)))) {
+            assertThat(scope.cut(passedOn).orElseThrow().toString()).doesNotContain(ANN, BOB);
+        }
+    }
+
+    @Test
+    void theHelpDeskReadsNoMailAndGainsNoPower() throws IOException {
+        Client desk = script("desk --scope help-desk");
+        desk.get(403, "/api/quarantine/list");
+        desk.get(403, "/api/undelete/list?user=" + BOB);
+        desk.post(403, "/api/user/password", "{'address': 'BOSS@example.org.', 'password': 'taken-over'}");
+        Client bob = browser(BOB);
+
+        desk.post(200, "/api/user/password", "{'address': '" + BOB + "', 'password': 'brand-new-one'}");
+        bob.get(303, "/account");
+        assertThat(audit("--who desk", "passwordHash: (hidden) -> (hidden)")).doesNotContain("brand-new", "taken-over");
+    }
+
+    @Test
+    void peopleReachWhatIsTheirsAndOnlyFromTheConsolesPages() throws Exception {
+        Client ann = browser(ANN);
+        ann.get(403, "/audit");
+        ann.get(401, "/api/user/list");
+        ann.post(403, "/access/roles/grant", "user=" + ANN + "&role=cluster");
+        assertThat(ann.get(200, "/my/quarantine")).contains("private affair");
+        assertThat(browser(BOSS).get(200, "/my/quarantine")).doesNotContain("private affair");
+        ann.post(
+                404,
+                "/my/quarantine/release",
+                "id="
+                        + Reports.JSON
+                                .readTree(type("quarantine list --json"))
+                                .at("/0/id")
+                                .asText());
+
+        String form = "name=phone&password=" + PASSWORD;
+        logInByScram(ann.post(200, "/account/app-passwords", form).replaceAll("(?s).*\"secret\">([a-z-]+).*", "$1"));
+
+        ann.headers.put("Sec-Fetch-Site", "same-site");
+        ann.post(403, "/sign-out", "");
+        ann.headers.remove("Sec-Fetch-Site");
+        ann.post(403, "/sign-out", "");
+        ann.headers.put("Origin", "https://127.0.0.1");
+        ann.post(303, "/sign-out", "");
+    }
+
+    @Test
+    void webmailReachesTheUsersOwnAndNoRole() throws IOException {
+        Client boss = new Client();
+        boss.post(200, "/mail/api/sign-in", "{'address': '" + BOSS + "', 'password': '" + PASSWORD + "'}");
+        assertThat(boss.get(200, "/mail/api/quarantine")).isEqualTo("[]");
+        boss.headers.put("Cookie", boss.headers.get("Cookie").replace("-mail=", "-session="));
+        boss.get(303, "/audit");
+
+        Client bob = new Client();
+        bob.post(200, "/mail/api/sign-in", "{'address': '" + BOB + "', 'password': '" + PASSWORD + "'}");
+        assertThat(type("access sessions")).containsPattern(BOB + " .* webmail");
+        assertThat(bob.get(200, "/mail/api/quarantine"))
+                .contains("private affair")
+                .doesNotContain(EVA);
+        assertThat(bob.get(200, "/mail/api/deleted?words=none")).isEqualTo("[]");
+        assertThat(bob.post(409, "/mail/api/deleted/restore", "{'ids': ['1.1']}"))
+                .contains("no deleted mail");
+        String forward = "{'targets': ['a@far.example', 'b@far.example'], 'password': '" + PASSWORD + "'}";
+        assertThat(bob.post(200, "/mail/api/forward", forward)).contains("\"a@far.example\",\"b@far.example\"");
+        assertThat(bob.post(200, "/mail/api/forward", "{'targets': []}")).contains("[]");
+    }
+
+    @Test
+    void webmailOffersSingleSignOnWhileItHasAClient(@TempDir Path folder) throws IOException {
+        String key = Base64.getEncoder().encodeToString(RsaKey.PAIR.getPublic().getEncoded());
+        Path keys = Files.writeString(
+                folder.resolve("keys.pem"), "-----BEGIN PUBLIC KEY-----" + key + "-----END PUBLIC KEY-----");
+        type("oidc set --issuer https://127.0.0.1:1 --audience mail --keys " + keys);
+        assertThat(type("oidc show --json")).doesNotContain("clientId");
+        script("sso --scope cluster")
+                .post(200, "/api/oidc/set", "{'client-id': 'webmail', 'client-secret': true, 'password': 'hush-hush'}");
+        assertThat(type("oidc show --json")).contains("webmail");
+        assertThat(new Client().get(200, "/mail/api/me")).contains("\"openId\":true");
+        assertThat(node.image().toString() + audit("oidc", "client-id")).doesNotContain("hush-hush");
+        assertThat(type("oidc remove")).contains("no longer offers single sign-on");
+    }
+
+    private void logInByScram(String password) throws Exception {
+        ScramClient scram = ScramClient.of(ANN, password);
+        try (Socket socket = new Socket("127.0.0.11", base + 143)) {
+            socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
+            var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            assertThat(in.readLine()).startsWith("* OK");
+            socket.getOutputStream().write(("a AUTHENTICATE SCRAM-SHA-256 " + scram.first() + "\r\n").getBytes(UTF_8));
+            socket.getOutputStream().write((scram.last(in.readLine().substring(2)) + "\r\n").getBytes(UTF_8));
+            assertThat(scram.trusts(in.readLine().substring(2))).isTrue();
+        }
+    }
+
+    @Test
+    void whoLocksThemselvesOutCannotConfirmItAndGetsBackInByALink() throws IOException {
+        Client boss = browser(BOSS);
+        boss.post(303, "/access/rules", "networks=192.0.2.0/24");
+        boss.post(403, "/access/confirm", "");
+        assertThat(boss.get(200, "/account")).contains("outside the allowed networks", "undoes itself");
+
+        boss.post(303, "/sign-in/link", URI.create(type("console")).getQuery());
+        boss.post(303, "/access/rules", "networks=any");
+        assertThat(type("access show")).contains("any network").doesNotContain("Undone");
+    }
+
+    @Test
+    void theCommandLineIsAudited() {
+        type("user add new@example.org --quota 2G --password never-logged");
+        type("user quota new@example.org 0");
+        type("quarantine delete --subject nothing");
+        assertThat(audit("--who operator", "quarantine delete subject=nothing\n"))
+                .contains("user add address=new@example.org", "users/new@example.org/quotaBytes: 2", "command-line")
+                .doesNotContain("never-logged", "argon2", "SCRAM");
+    }
+}

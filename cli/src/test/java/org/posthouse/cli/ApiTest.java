@@ -1,0 +1,340 @@
+package org.posthouse.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.net.ssl.SSLContext;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.admin.BearerTokens;
+import org.posthouse.admin.Grant;
+import org.posthouse.admin.Role;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.FrontEndProcess;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.Reports;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.cluster.ResourceTypes;
+import org.posthouse.frontend.FrontEnd;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.HttpConnection;
+import org.posthouse.wire.ServerTrust;
+
+/// The HTTP API through a front end, with a node in this process. JSON is written with `'` for `"`.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ApiTest {
+    private static final Path OPENAPI_SCHEMA = Path.of("/usr/share/openapi-specification/schemas/v3.0/schema.json");
+    private static final Path VALIDATOR = Path.of("/usr/bin/jsonschema");
+
+    private static final List<String> NOTHING_TO_SHOW = List.of("backup list", "quarantine show", "queue show");
+
+    private final SSLContext tls = ServerTrust.unchecked();
+    private Path folder;
+    private ClusterFolder cluster;
+    private NodeAgent node;
+    private FrontEnd frontEnd;
+    private Map<Role, String> tokens;
+    private String token;
+    private Socket socket;
+    private HttpConnection connection;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        folder = temporary;
+        int base = FreePorts.base(
+                List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
+        cluster = ClusterFolder.create(
+                folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 1, 1, 1, 1, List.of()));
+        node = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
+        Typed.noteProcess(cluster);
+        frontEnd = FrontEndProcess.start(cluster.frontEnd("f1"));
+        tokens = Map.of(
+                Role.CLUSTER,
+                BearerTokens.draw(),
+                Role.READ_ONLY,
+                BearerTokens.draw(),
+                Role.METRICS,
+                BearerTokens.draw(),
+                Role.DOMAIN,
+                BearerTokens.draw());
+        try (ClusterControl control = ClusterControl.open(cluster)) {
+            control.awaitReport(Wait.PATIENCE);
+            Wait.until("types of resources", () -> !ResourceTypes.known(node.image())
+                    .isEmpty());
+            for (Role role : tokens.keySet()) {
+                Grant scope = new Grant(role, role == Role.DOMAIN ? List.of("example.org") : List.of());
+                var _ = control.submit(BearerTokens.create(
+                        control.image(),
+                        role.word(),
+                        scope,
+                        1,
+                        tokens.get(role),
+                        control.operator(),
+                        System.currentTimeMillis()));
+            }
+        }
+        Wait.until("the front end", () -> !node.status().frontEnds().isEmpty());
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        token = tokens.get(Role.CLUSTER);
+        socket = tls.getSocketFactory()
+                .createSocket("127.0.0.1", cluster.sample().httpsPort("f1"));
+        socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
+        socket.setTcpNoDelay(true);
+        connection = new HttpConnection(socket, 1 << 20);
+    }
+
+    @AfterEach
+    void disconnect() throws IOException {
+        socket.close();
+    }
+
+    @AfterAll
+    void stop() {
+        try (NodeAgent _ = node;
+                FrontEnd _ = frontEnd) { // Both are closed, if they were started.
+        }
+    }
+
+    private HttpConnection.Response send(String method, String path, String body) throws IOException {
+        return connection.send(
+                method,
+                URI.create("https://127.0.0.1" + path),
+                token.isEmpty() ? Map.of() : Map.of("Authorization", "Bearer " + token),
+                body.replace('\'', '"').getBytes(UTF_8));
+    }
+
+    private JsonNode expect(int status, String method, String path, String body) throws IOException {
+        HttpConnection.Response response = send(method, path, body);
+        assertThat(response.status()).as("%s: %s", path, response.body()).isEqualTo(status);
+        assertThat(response.headers().get("Content-Type"))
+                .containsExactly(status < 400 ? "application/json" : "application/problem+json");
+        return Reports.JSON.readTree(response.body());
+    }
+
+    private JsonNode get(int status, String operation) throws IOException {
+        return expect(status, "GET", "/api/" + operation, "");
+    }
+
+    private JsonNode post(int status, String operation, String body) throws IOException {
+        return expect(status, "POST", "/api/" + operation, body);
+    }
+
+    private JsonNode task(String state, String operation, String body) throws IOException {
+        String path = "tasks/" + post(202, operation, body).path("id").asText();
+        Wait.until(
+                "the end of " + operation,
+                () -> !get(200, path).path("state").asText().equals("running"));
+        JsonNode task = get(200, path);
+        assertThat(task.path("state").asText()).as("%s", task).isEqualTo(state);
+        return task;
+    }
+
+    private Typed typed(String words) {
+        return Typed.on(Main.commandLineFor(words.split(" ")[0]), cluster.dir(), words);
+    }
+
+    private static String upload(String content) {
+        return "{'file': '" + Base64.getEncoder().encodeToString(content.getBytes(UTF_8)) + "'}";
+    }
+
+    @Test
+    void resultsAndErrorsAreThoseOfTheCommandLine() throws IOException {
+        assertThat(post(200, "user/add", "{'address': 'ann', 'password': '--', 'quota': '2G'}")
+                        .at("/notes/0")
+                        .asText())
+                .contains("easily guessed");
+        post(200, "user/quota", "{'address': 'ann', 'size': '3 GB'}");
+        assertThat(get(200, "user/list"))
+                .isNotEmpty()
+                .isEqualTo(Reports.JSON.readTree(typed("user list --json").done()));
+        assertThat(typed("user disable nobody").refusal())
+                .isEqualTo("posthouse: "
+                        + post(409, "user/disable", "{'address': 'nobody'}")
+                                .path("detail")
+                                .asText() + "\n");
+        assertThat(post(400, "user/password", "{'address': 'ann'}").toString()).contains("'password' is required");
+    }
+
+    @Test
+    void publicFoldersAreManagedBothWays() throws IOException {
+        new FolderSteps(this::typed, cluster.sample().ports("f1")).run();
+        post(200, "folder/grant", "{'name': 'Sales', 'who': 'anyone', 'role': 'reader'}");
+        assertThat(get(200, "folder/list").at("/0/rights")).hasToString("{\"anyone\":\"reader\"}");
+        post(409, "folder/remove", "{'name': 'Sales'}");
+        post(200, "folder/remove", "{'name': 'Sales', 'force': true}");
+        token = tokens.get(Role.DOMAIN);
+        get(403, "folder/list");
+    }
+
+    @Test
+    void theDescriptionIsValidOpenApi() throws Exception {
+        token = "";
+        JsonNode document = get(200, "openapi.json");
+        assertThat(document.findValuesAsText("operationId")).doesNotHaveDuplicates();
+        assertThat(document.findValuesAsText("$ref"))
+                .allMatch(to -> document.at(to.substring(1)).isObject());
+        assumeTrue(
+                Files.exists(OPENAPI_SCHEMA) && Files.exists(VALIDATOR),
+                "skipped: openapi-specification or python3-jsonschema is not installed");
+        Path file = Files.writeString(folder.resolve("openapi.json"), document.toString());
+        Process validator = new ProcessBuilder(VALIDATOR.toString(), "-i", file.toString(), OPENAPI_SCHEMA.toString())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(validator.getInputStream().readAllBytes(), UTF_8);
+        assertThat(validator.waitFor()).as(said).isZero();
+    }
+
+    @Test
+    void everyOperationIsServedAsDescribed() throws IOException {
+        SoftAssertions softly = new SoftAssertions();
+        JsonNode paths = get(200, "openapi.json").path("paths");
+        for (OperationTable.Row row : OperationTable.ROWS) {
+            String name = row.command().replace(' ', '/');
+            JsonNode described = paths.path("/api/" + name);
+            assertThat(described.isMissingNode()).as(name).isEqualTo(row.mode() == OperationTable.Mode.LOCAL);
+            if (described.isMissingNode()) {
+                post(404, name, "");
+                continue;
+            }
+            JsonNode refusal = described.has("get") ? get(400, name + "?x=1") : post(400, name, "{'x': 1}");
+            List<String> arguments = described.has("get")
+                    ? described.findValuesAsText("name")
+                    : fields(described.findPath("properties"));
+            assertThat(refusal.path("detail").asText())
+                    .endsWith(arguments.isEmpty() ? "\"x\"" : "but " + String.join(", ", arguments));
+            if (described.has("get") && !described.findValuesAsText("required").contains("true")) {
+                softly.assertThat(send("GET", "/api/" + name, "").status())
+                        .as(name)
+                        .isEqualTo(NOTHING_TO_SHOW.contains(row.command()) ? 409 : 200);
+            }
+        }
+        softly.assertAll();
+    }
+
+    private static List<String> fields(JsonNode object) {
+        return object.propertyStream().map(Map.Entry::getKey).toList();
+    }
+
+    @Test
+    void wrongArgumentsAreExplained() throws IOException {
+        for (String body : List.of(
+                "",
+                "[]",
+                "{",
+                "{} {}",
+                "{'address': 'a', 'address': 'b'}",
+                "{'address': {}}",
+                "{'address': ['a', 'b']}",
+                "{'address': '\\u0000'}",
+                "{'address': 'a', 'dir': 'b'}")) {
+            post(400, "user/disable", body);
+        }
+        post(400, "user/limit", "{'number': 5}");
+        post(400, "cluster/rebalance?dry-run=true", "");
+        get(400, "events?last=many");
+        get(405, "user/disable?address=ann");
+    }
+
+    @Test
+    void aValueIsNeverAnOptionAFileOrAVariable() throws IOException {
+        Path file = Files.writeString(folder.resolve("private.txt"), "greylisting");
+        for (String value : List.of("--help", "--dir=" + folder, "--", "@" + file, "${sys:user.name}", "list")) {
+            assertThat(post(409, "settings/set", "{'setting': '" + value + "', 'value': ''}")
+                            .toString())
+                    .contains("no setting '" + value + "'");
+            assertThat(get(409, "quarantine/show?virtual-server=" + URLEncoder.encode(value, UTF_8))
+                            .toString())
+                    .contains("no virtual server " + value + ";");
+        }
+        assertThat(post(400, "oidc/set", "{'keys': '" + file + "'}").toString()).contains("Base64");
+        assertThat(get(200, "settings/list").toString()).contains("greylisting").doesNotContain("local:");
+    }
+
+    @Test
+    void programsStayWithTheCommandLine() throws IOException {
+        assertThat(task(
+                                "failed",
+                                "resource/create",
+                                "{'resource': 'vs1/x', 'type': 'generic-service', 'property': 'start-command=true'}")
+                        .at("/result/status")
+                        .asInt())
+                .isEqualTo(403);
+        var _ = typed("resource create vs1/x --type generic-service --property start-command=true")
+                .done();
+        var _ = typed("resource prop vs1/x environment=A=hush").done();
+        post(403, "settings/set", "{'setting': 'vs1/x/start-command', 'value': 'false'}");
+        post(403, "resource/prop", "{'resource': 'vs1/x', 'property-value': 'signature-folder=" + folder + "'}");
+        for (String listing : List.of("settings/list", "resource/list", "events")) {
+            token = tokens.get(Role.CLUSTER);
+            assertThat(get(200, listing).toString()).contains("hush");
+            token = tokens.get(Role.READ_ONLY);
+            assertThat(get(200, listing).toString()).doesNotContain("hush");
+        }
+        assertThat(get(200, "events?about=hush")).isEmpty();
+    }
+
+    @Test
+    void filesTravelInTheBodyAndLeaveNothingBehind() throws IOException {
+        JsonNode done = task("succeeded", "user/import", upload("address,quota\nbob@example.org,1G\n"));
+        assertThat(done.at("/result/added").asInt()).isOne();
+        assertThat(done.at("/arguments/file").asText()).isEqualTo("(hidden)");
+        JsonNode problem = task("failed", "user/import", upload("address,quota\nbob@other.test,1G\n"))
+                .path("result");
+        assertThat(problem.at("/result/errors").asInt()).isOne();
+        JsonNode schemas = get(200, "openapi.json").at("/components/schemas");
+        assertThat(fields(done)).isEqualTo(fields(schemas.at("/Task/properties")));
+        assertThat(fields(problem)).isEqualTo(fields(schemas.at("/Problem/properties")));
+        assertThat(cluster.process("n1").resolve("api")).isEmptyDirectory();
+        token = tokens.get(Role.DOMAIN);
+        get(404, "tasks/" + done.path("id").asText());
+    }
+
+    @Test
+    void eachCallNeedsItsPermission() throws IOException {
+        token = "";
+        get(401, "status");
+        expect(401, "GET", "/metrics", "");
+        token = tokens.get(Role.METRICS);
+        assertThat(send("GET", "/metrics", "").body()).contains("# TYPE posthouse_");
+        get(403, "status");
+        token = tokens.get(Role.READ_ONLY);
+        get(200, "status");
+        post(403, "node/drain", "{'name': 'n1'}");
+        token = tokens.get(Role.DOMAIN);
+        get(409, "quarantine/show?save=false");
+        get(403, "quarantine/show?save");
+    }
+
+    @Test
+    void aDrainedFrontEndIsNotReadyButCanBeResumedThroughItself() throws IOException {
+        assertThat(task("succeeded", "front-end/drain", "{'name': 'f1', 'after': 0, 'wait': true}")
+                        .path("progress"))
+                .isNotEmpty();
+        Wait.until("that it is not ready", () -> send("GET", "/ready", "").status() == 503);
+        task("succeeded", "front-end/resume", "{'name': 'f1', 'wait': false}");
+        Wait.until("that it is ready", () -> send("GET", "/ready", "").status() == 200);
+    }
+}

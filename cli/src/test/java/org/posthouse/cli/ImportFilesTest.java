@@ -1,0 +1,235 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.MovingUsers;
+import org.posthouse.cluster.UpdateRegistry;
+import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.Action.ImportFolder;
+import org.posthouse.mailstore.Action.Stamp;
+import org.posthouse.mailstore.FolderWriter;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.testkit.Dovecot;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Wait;
+
+/// Import and export on a node that runs.
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ImportFilesTest {
+    private static final String TEXT = "Subject: twin\r\n\r\nFrom a@b Thu Jun 12 10:00:00 2025\r\n>From grün\r\n\r\n";
+
+    private Path folder;
+    private int base;
+    private ClusterFolder cluster;
+    private NodeAgent node;
+    private ClusterControl control;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        folder = temporary;
+        base = FreePorts.base(List.of("127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+        cluster = ClusterFolder.create(
+                folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, base, 1, 1, 1, 1, List.of()));
+        node = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
+        Typed.noteProcess(cluster);
+        control = ClusterControl.open(cluster);
+        control.awaitReport(Wait.PATIENCE);
+        run("group rename vs1 main").done();
+        Files.writeString(
+                folder.resolve("users"), "ann:x\nbob:x\nmaildir:x\nmbox:x\nzip:x\nmdbox:x\nold:" + UserImportTest.SSHA);
+        assertThat(run("user import ~/users --dry-run").done()).contains("7 to add");
+        assertThat(run("user import ~/users").done()).contains("7 added");
+        for (String name : List.of(
+                "INBOX",
+                "INBOX/new",
+                "A/Grün & co",
+                "../../out",
+                ".",
+                "a.sbd",
+                "a\\2e/mbox",
+                "x&-",
+                "subscriptions",
+                "~")) {
+            FolderWriter writer = mail("ann")
+                    .writer(name.startsWith("A") ? ImportFolder.named(name).subscribe() : ImportFolder.named(name));
+            for (Flags flags : List.of(Flags.NONE, new Flags(31, List.of("$Forwarded", "work")))) {
+                writer.add(
+                        7,
+                        "",
+                        flags,
+                        new Stamp(1_000_000_001, 0),
+                        new ByteArrayInputStream(TEXT.getBytes(StandardCharsets.UTF_8)));
+            }
+            writer.finish();
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        try (NodeAgent _ = node;
+                ClusterControl _ = control) { // Both are closed, if they were started.
+        }
+    }
+
+    private Typed run(String words) {
+        return Typed.on(
+                Main.commandLineFor(words.split(" ", 2)[0]), cluster.dir(), words.replace("~", folder.toString()));
+    }
+
+    private User user(String name) throws IOException {
+        return control.image().directory().users().get(Accounts.address(control, name));
+    }
+
+    private UserMail mail(String name) throws IOException {
+        return TransferClient.of(control, user(name));
+    }
+
+    private List<String> contents(String name, boolean uids) throws IOException {
+        UserMail mail = mail(name);
+        List<String> all = new ArrayList<>();
+        for (UserMail.Folder each : mail.folders()) {
+            all.add(each.name() + (each.name().equals("INBOX") ? "" : " " + each.subscribed()));
+            mail.read(
+                    mail.messages(each.id(), 0),
+                    (message, body) -> all.add((uids ? each.uidValidity() + "/" + message.uid() : "")
+                            + message.flags()
+                            + message.stamp()
+                            + new String(body.readAllBytes(), StandardCharsets.UTF_8)));
+        }
+        return all;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maildir", "mbox", "zip"})
+    void anExportComesBackOnce(String format) throws IOException {
+        String path = " ~/" + format + "/deep/ann." + format;
+        assertThat(run("export ann --to" + path).done()).contains("20 messages exported");
+        assertThat(folder.resolve(format).toFile().list()).containsExactly("deep");
+        assertThat(folder.resolve(format + "/deep").toFile().list()).containsExactly("ann." + format);
+        assertThat(run("export ann --to" + path).refusal()).contains("exists already");
+        assertThat(run("import files --keep-uids " + format + path).done()).contains("20 messages imported.");
+        assertThat(contents(format, !format.equals("mbox"))).isEqualTo(contents("ann", !format.equals("mbox")));
+        assertThat(run("import files ann" + path).done()).contains("\n0 messages imported; 20 already");
+    }
+
+    @Test
+    void theExportOfAUserAtAnOldServerIsNotCalledComplete() throws IOException {
+        String name = user("bob").storedAs();
+        var _ = control.submit(
+                UpdateRegistry.of("", UpdateRegistry.Write.put(MovingUsers.TABLE, name, MovingUsers.THERE)));
+        Typed export = run("export bob --to ~/early");
+        var _ = control.submit(UpdateRegistry.of("", UpdateRegistry.Write.remove(MovingUsers.TABLE, name)));
+        assertThat(export.status()).isEqualTo(1);
+        assertThat(export.out()).contains("has not moved in yet");
+    }
+
+    @Test
+    void aSecondImportAddsOnlyWhatIsNew() throws IOException {
+        Path tree = Files.createDirectory(folder.resolve("eml"));
+        String command = "import files bob ~/eml --into Old";
+        Files.writeString(tree.resolve("b.eml"), "Subject: one\n\n");
+        assertThat(run(command + " --dry-run").done()).contains("1 message would be");
+        assertThat(run(command).done()).contains("1 message imported.");
+        mail("bob").writer(ImportFolder.named("Old").replacing()).finish();
+        Files.writeString(tree.resolve("a.eml"), "Subject: two\n\n");
+        assertThat(run(command).done()).contains("1 message imported; 1 already");
+        Files.writeString(tree.resolve("c.eml"), "");
+        Typed again = run(command + " --again");
+        assertThat(again.status()).isEqualTo(1);
+        assertThat(again.out()).contains("1 message imported; 1 already", "c.eml: the file is empty");
+        assertThat(String.join("", contents("bob", false)))
+                .containsOnlyOnce("Subject: one")
+                .containsOnlyOnce("Subject: two");
+    }
+
+    @Test
+    void dovecotReadsAnExportAndItsMdboxComesBack(@TempDir Path home) throws IOException, InterruptedException {
+        assumeTrue(Dovecot.missing().isEmpty(), () -> Dovecot.missing().orElseThrow());
+        run("export ann --folder A --to " + home + "/Maildir").done();
+        Files.writeString(
+                home.resolve("conf"),
+                "base_dir = " + home + "/run\nstats_writer_socket_path =\nlog_path = /dev/stderr\nssl = no\n"
+                        + "mail_uid = 65534\nmail_gid = 65534\nmail_location = maildir:~/Maildir\n"
+                        + "namespace {\ninbox = yes\nseparator = /\n}\n");
+        Process doveadm = new ProcessBuilder(
+                        "sh", "-c", "chown -R 65534 . && USER=x HOME=$PWD exec doveadm -c conf backup mdbox:$PWD/mdbox")
+                .directory(home.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(doveadm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(doveadm.waitFor()).as(said).isZero();
+        assertThat(run("import files mdbox --keep-uids " + home + "/mdbox").done())
+                .contains("2 messages imported.");
+        assertThat(contents("mdbox", true)).isSubsetOf(contents("ann", true));
+        Files.delete(home.resolve("mdbox/storage/dovecot.map.index.log"));
+        assertThat(run("import files mdbox " + home + "/mdbox").out())
+                .contains("index files are missing", "2 already here");
+    }
+
+    @Test
+    void anImportedHashLetsItsUserInAndIsRenewed() throws IOException {
+        String address = user("old").address();
+        Wait.until(
+                "IMAP without SCRAM",
+                () -> greeting().contains("AUTH=PLAIN") && !greeting().contains("SCRAM"));
+        assertThatThrownBy(() -> logIn(address, "green")).hasMessageContaining("AUTHENTICATIONFAILED");
+        logIn(address, "grün");
+        Wait.until("SCRAM", () -> greeting().contains("SCRAM"));
+        assertThat(user("old").passwordHash()).startsWith("$argon2id$").contains("SCRAM-SHA-256");
+        logIn(address, "grün");
+    }
+
+    @Test
+    void undeleteKnowsARenamedServerByItsNewName() {
+        run("undelete list ann").done();
+        run("undelete list shared:main").done();
+        assertThat(run("undelete list shared:vs1").refusal()).contains("main");
+    }
+
+    private ImapClient connect() throws IOException {
+        return ImapClient.connect(new InetSocketAddress("127.0.0.11", base + 143), Wait.PATIENCE);
+    }
+
+    private String greeting() {
+        try (ImapClient client = connect()) {
+            return client.greeting();
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    private void logIn(String address, String password) throws IOException {
+        try (ImapClient client = connect()) {
+            client.command("AUTHENTICATE PLAIN "
+                    + Base64.getEncoder()
+                            .encodeToString(("\0" + address + "\0" + password).getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package org.posthouse.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.FrontEndProcess;
+import org.posthouse.app.NameServers;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.cluster.Command;
+import org.posthouse.frontend.FrontEnd;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.ScriptedNames;
+import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
+
+/// The checks on a cluster that runs, at a front end and at the virtual server's own port.
+@Timeout(300)
+class IncomingMailTest {
+    private static final String USER = "anna@example.org";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static InetSocketAddress at(String host, int port) {
+        return new InetSocketAddress(InetAddress.ofLiteral(host), port);
+    }
+
+    /// The code of the first refusal, or of the last answer.
+    private static int send(InetSocketAddress door, String author) throws IOException {
+        try (SmtpClient client = SmtpClient.connect(SmtpClient.Protocol.SMTP, door, PATIENCE)) {
+            return client.deliver(
+                            "eve@far.example", USER, ("From: " + author + "\r\n\r\n" + door + "\r\n").getBytes(UTF_8))
+                    .code();
+        } catch (RefusedException e) {
+            return Integer.parseInt(e.answer().substring(0, 3));
+        }
+    }
+
+    @Test
+    void bothDoorsFollowThePolicy(@TempDir Path folder) throws Exception {
+        int port =
+                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+        ClusterFolder cluster = ClusterFolder.create(
+                folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
+        try (ScriptedNames names =
+                        new ScriptedNames().text("_dmarc.bank.example", "v=DMARC1; p=reject; sp=quarantine");
+                NodeAgent _ = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
+                FrontEnd _ = FrontEndProcess.start(cluster.frontEnd("f1"));
+                ClusterControl control = ClusterControl.open(cluster)) {
+            control.awaitReport(PATIENCE);
+            var _ = control.submit(new Command.AddUser(
+                    USER, Accounts.hash("secret", control.image().id(), USER), Optional.empty(), 0));
+            assertThat(NameServers.of(control.image(), cluster.node("n1").trial()))
+                    .isEmpty();
+            var _ = control.submit(new Command.SetClusterProperty(
+                    "name-servers", "127.0.0.1:" + names.address().getPort()));
+            List<InetSocketAddress> doors = List.of(at("127.0.0.1", port + 25), at("127.0.0.11", port + 25));
+            for (InetSocketAddress door : doors) {
+                Wait.until("a refusal at " + door, () -> send(door, "eve@bank.example") == 550);
+                assertThat(send(door, "eve@news.bank.example")).isEqualTo(250);
+            }
+            try (ImapClient imap = ImapClient.login(at("127.0.0.1", port + 143), USER, "secret", PATIENCE)) {
+                assertThat(imap.select("Junk").exists()).isEqualTo(2);
+                assertThat(imap.search(false, "HEADER Authentication-Results dmarc=fail"))
+                        .hasSize(2);
+            }
+
+            // Put off at the front end, and known at the other door when it has come back there.
+            var _ = control.submit(new Command.SetClusterProperty("greylisting", "1"));
+            Wait.until("greylisting", () -> send(doors.getFirst(), "eve@bank.example") == 451);
+            Wait.until("its end", () -> send(doors.getFirst(), "eve@bank.example") == 550);
+            assertThat(send(doors.getLast(), "eve@far.example")).isEqualTo(250);
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.agent.NodeTest;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.FrontEndProcess;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.OutgoingWay;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.frontend.FrontEnd;
+import org.posthouse.support.MailCheck;
+import org.posthouse.support.Rule;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.ScriptedNames;
+import org.posthouse.testkit.ScriptedServer;
+import org.posthouse.testkit.ScriptedServer.Mail;
+import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
+import org.posthouse.transport.PortInspection;
+import org.posthouse.wire.TlsIdentity;
+
+/// Connectors and keys on a cluster that runs, by an operator's commands, against servers of the test.
+@Timeout(600)
+class MailFlowTest {
+    private static final String USER = "anna@example.org";
+    private static final String PASSWORD = "open-sesame-4711";
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    @TempDir
+    private Path folder;
+
+    private ClusterFolder cluster;
+
+    private String posthouse(int status, String typed) {
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said, true);
+        String[] words = Stream.concat(Stream.of(typed.split(" ")), Stream.of("--dir=" + cluster.dir()))
+                .toArray(String[]::new);
+        assertThat(Main.commandLineFor(words[0]).setOut(out).setErr(out).execute(words))
+                .as(said.toString())
+                .isEqualTo(status);
+        return said.toString();
+    }
+
+    @Test
+    void fromTheCommandLineToOtherServers() throws Exception {
+        int port =
+                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+        cluster = ClusterFolder.create(
+                folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
+        try (ScriptedServer provider = new ScriptedServer(
+                        "127.0.0.1", 0, tls(cluster.node("n1").tls()), (line, _) -> asProvider(line));
+                ScriptedServer old = new ScriptedServer(
+                        "127.0.0.1", 0, null, (line, _) -> line.contains("<nobody@") ? "550 5.1.1 unknown" : null);
+                ScriptedNames names = new ScriptedNames();
+                NodeAgent _ = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
+                FrontEnd _ = FrontEndProcess.start(cluster.frontEnd("f1"));
+                ClusterControl control = ClusterControl.open(cluster)) {
+            control.awaitReport(PATIENCE);
+            posthouse(0, "user add " + USER + " --password secret");
+            new MailProbe("127.0.0.1", PATIENCE).receives(ports().smtp(), USER);
+            OutgoingWay.write(cluster.outgoing(), Optional.of("127.0.0.1:" + old.port()));
+            smartHost(provider);
+            rotation(provider, names);
+            migration(old);
+            partner();
+            var noBackup = new MailCheck(MailCheck.Topic.BACKUP, "cluster", Rule.Outcome.BROKEN, "it has no backup");
+            assertThat(control.facts(
+                                    List.of(NodeTest.MACHINE, NodeTest.MAIL, NodeTest.CERTIFICATES), List.of(), _ -> {})
+                            .mail()
+                            .orElseThrow())
+                    .containsOnlyOnce(noBackup)
+                    .filteredOn(check -> !check.equals(noBackup))
+                    .hasSize(5) // three of the front end, two of the virtual server
+                    .allMatch(check -> check.topic() == MailCheck.Topic.RELAY && check.outcome() == Rule.Outcome.KEPT);
+            assertThat(control.image().toString()).doesNotContain(PASSWORD);
+        }
+    }
+
+    /// With a certificate that is at hand.
+    private static SSLContext tls(Path folder) throws Exception {
+        Path key = folder.resolve(TlsIdentity.SERVER_KEY_FILE);
+        List<X509Certificate> chain = TlsIdentity.load(folder.resolve(TlsIdentity.SERVER_CHAIN_FILE), key)
+                .chain();
+        byte[] encoded = Base64.getMimeDecoder().decode(Files.readString(key).replaceAll("-.*-", ""));
+        KeyFactory factory =
+                KeyFactory.getInstance(chain.getFirst().getPublicKey().getAlgorithm());
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry(
+                "own",
+                factory.generatePrivate(new PKCS8EncodedKeySpec(encoded)),
+                new char[0],
+                chain.toArray(X509Certificate[]::new));
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(store, new char[0]);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        return context;
+    }
+
+    private static String asProvider(String line) {
+        if (line.startsWith("AUTH PLAIN ")) {
+            String given = new String(Base64.getDecoder().decode(line.substring(11)), StandardCharsets.UTF_8);
+            return given.equals("\0firm\0" + PASSWORD) ? "235 welcome" : "535 wrong";
+        }
+        return line.startsWith("EHLO") ? "250-provider.example|250-STARTTLS|250 AUTH PLAIN" : null;
+    }
+
+    private void smartHost(ScriptedServer provider) {
+        InputStream before = System.in;
+        try {
+            for (String password : List.of("wrong", PASSWORD)) {
+                System.setIn(new ByteArrayInputStream((password + "\r\n").getBytes(StandardCharsets.UTF_8)));
+                posthouse(
+                        0,
+                        "connector add provider --replace --user firm --tls required --host " + "smtp://127.0.0.1:"
+                                + provider.port());
+                boolean right = password.equals(PASSWORD);
+                assertThat(posthouse(right ? 0 : 1, "connector test provider"))
+                        .contains(right ? "lets firm log in" : "535");
+            }
+        } finally {
+            System.setIn(before);
+        }
+        assertThat(posthouse(0, "connector list --json"))
+                .contains("\"user\" : \"firm\"")
+                .doesNotContain("password");
+    }
+
+    private void rotation(ScriptedServer provider, ScriptedNames names) throws Exception {
+        String asking = " --name-server 127.0.0.1:" + names.address().getPort();
+        List<String> first = selectors(provider);
+        List<String> records = posthouse(3, "domain rotate Example.org. --wait 0" + asking)
+                .lines()
+                .filter(line -> line.contains(". TXT "))
+                .toList();
+        names.with(records.getFirst().replaceFirst("\\. ", " "));
+        posthouse(3, "domain rotate example.org --wait 0" + asking);
+        assertThat(selectors(provider)).hasSize(2).isEqualTo(first);
+        names.with(records.getLast().replaceFirst("\\. ", " "));
+        posthouse(0, "domain rotate example.org --wait 0" + asking);
+        assertThat(selectors(provider))
+                .doesNotContainAnyElementsOf(first)
+                .isEqualTo(records.stream()
+                        .map(line -> line.substring(0, line.indexOf('.')))
+                        .toList());
+        assertThat(posthouse(3, "domain dns example.org --check" + asking))
+                .containsPattern("ok +DKIM")
+                .containsPattern("missing +SPF");
+        assertThat(posthouse(1, "domain dns example.org --check")).contains("asks no name server");
+    }
+
+    /// Of the signatures on a message that is sent now.
+    private List<String> selectors(ScriptedServer provider) throws Exception {
+        try (SmtpClient client = client(ports().submission())) {
+            client.login(USER, "secret");
+            return Pattern.compile("\ts=([^;]+);")
+                    .matcher(send(client, USER, "eve@far.example", provider).text())
+                    .results()
+                    .map(found -> found.group(1))
+                    .toList();
+        }
+    }
+
+    private void migration(ScriptedServer old) throws Exception {
+        posthouse(0, "connector add old --migration --domain example.org --host 127.0.0.1:" + old.port());
+        try (SmtpClient client = client(ports().smtp())) {
+            Mail passed = send(client, "eve@far.example", "bert@example.org", old);
+            assertThat(passed.sender()).isEqualTo("eve@far.example");
+            assertThat(passed.recipients()).containsExactly("bert@example.org");
+            assertThat(passed.text()).as("a stranger wrote it").doesNotContain("DKIM-Signature:");
+        }
+        for (String refused : List.of("bob@far.example", "bob%far.example@example.org", "nobody@example.org")) {
+            assertThat(refusal("eve@far.example", refused)).contains(": 55");
+        }
+    }
+
+    /// What port 25 says to a message in clear; `""` if it takes it.
+    private String refusal(String from, String to) throws IOException {
+        try (SmtpClient client = client(ports().smtp())) {
+            client.deliver(from, to, text());
+            return "";
+        } catch (RefusedException e) {
+            return e.getMessage();
+        }
+    }
+
+    private void partner() throws Exception {
+        posthouse(0, "connector add bank --partner --domain bank.example");
+        Wait.until("the refusal of its mail in clear", () -> refusal("clerk@Bank.example", USER)
+                .contains(": 530"));
+        PortInspection.Port inTls =
+                new PortInspection.Port(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports().smtp()), false);
+        assertThat(PortInspection.takenRecipient(inTls, "clerk@bank.example", List.of(USER)))
+                .isPresent();
+    }
+
+    private static Mail send(SmtpClient client, String from, String to, ScriptedServer server) throws Exception {
+        server.received.clear();
+        assertThat(client.deliver(from, to, text()).code()).isEqualTo(250);
+        Wait.until("mail for " + to, () -> !server.received.isEmpty());
+        return server.received.getFirst();
+    }
+
+    private static byte[] text() {
+        return ("From: " + USER + "\r\n\r\n" + UUID.randomUUID() + "\r\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private SampleCluster.ClientPorts ports() {
+        return cluster.sample().ports("f1");
+    }
+
+    private static SmtpClient client(int port) throws IOException {
+        return SmtpClient.connect(
+                SmtpClient.Protocol.SMTP, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE);
+    }
+}

@@ -1,0 +1,130 @@
+package org.posthouse.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.admin.ClientSettings;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.app.OutgoingWay;
+import org.posthouse.app.SampleCluster;
+import org.posthouse.app.TransferService;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.UserMail;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.ScriptedServer;
+import org.posthouse.testkit.Wait;
+import picocli.CommandLine;
+
+/// Alerts, metrics and undelete on a running node, by an operator's commands.
+@Timeout(600)
+class MonitoringTest {
+    private static final String ANN = "ann@example.org";
+
+    @TempDir
+    private Path folder;
+
+    private final CommandLine commands = Main.commandLine();
+    private final List<String> posted = new CopyOnWriteArrayList<>();
+
+    private Typed posthouse(String words) {
+        return Typed.on(commands, folder.resolve("data"), words);
+    }
+
+    @Test
+    void fromTheCommandLine() throws Exception {
+        assertThat(posthouse("status --check --nagios").out()).startsWith("POSTHOUSE UNKNOWN");
+        int port =
+                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+        ClusterFolder cluster = ClusterFolder.create(
+                folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
+        HttpServer hook = webhook();
+        try (ScriptedServer relay = new ScriptedServer("127.0.0.1", 0, null, (_, _) -> null);
+                NodeAgent node = withoutRounds(cluster);
+                ClusterControl control = ClusterControl.open(cluster)) {
+            control.awaitReport(Wait.PATIENCE);
+            Typed.noteProcess(cluster);
+            OutgoingWay.write(cluster.outgoing(), Optional.of("127.0.0.1:" + relay.port()));
+            posthouse("user add ann --password secret").done();
+            alerts(relay, "http://me:pass@127.0.0.1:" + hook.getAddress().getPort());
+            assertThat(control.image().toString()).doesNotContain("me:pass");
+            assertThat(posthouse("metrics").done())
+                    .contains("posthouse_queue_messages{server=\"vs1\"} 0\n", "posthouse_node_up{node=\"n1\"} 1\n");
+            posthouse("settings set client-host Imap.Example.org.").done();
+            assertThat(ClientSettings.of(control.image(), control.status(), ANN).host())
+                    .isEqualTo("imap.example.org");
+            undelete(
+                    TransferService.of(node, control.image().directory().users().get(ANN)));
+        } finally {
+            hook.stop(0);
+        }
+    }
+
+    /// On a slow machine the stopped queue would become an alert of its own, beside those that are counted here.
+    private static NodeAgent withoutRounds(ClusterFolder cluster) throws IOException {
+        System.setProperty("posthouse.monitoring.millis", "3600000");
+        try {
+            return NodeProcess.start(cluster.node("n1"), RemoteCommands::new);
+        } finally {
+            System.clearProperty("posthouse.monitoring.millis");
+        }
+    }
+
+    private HttpServer webhook() throws IOException {
+        HttpServer hook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        hook.createContext("/key", exchange -> {
+            posted.add(exchange.getRequestHeaders().getFirst("Authorization")
+                    + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        hook.start();
+        return hook;
+    }
+
+    /// With the queue stopped.
+    private void alerts(ScriptedServer relay, String url) {
+        posthouse("resource offline vs1/transport").done();
+        posthouse("alias add ops ann far@example.net").done();
+        assertThat(posthouse("alert add ops --mail nobody").err()).contains("nobody gets mail");
+        posthouse("alert add ops --mail ops").done();
+        posthouse("alert add chat --webhook " + url + "/key").done();
+        posthouse("alert test").done();
+        Wait.until("the relay has the alert", () -> relay.received.size() == 1);
+        assertThat(relay.received.getFirst().text()).contains("DKIM-Signature", "This is a test");
+        assertThat(posted)
+                .singleElement()
+                .asString()
+                .startsWith("Basic bWU6cGFzcw==")
+                .contains("\"state\":\"warning\"");
+        posthouse("alert add chat --webhook " + url + "/wrong").done();
+        assertThat(posthouse("alert test chat").out()).contains("failed");
+        posthouse("alert remove chat").done();
+        assertThat(posthouse("alert list").done()).contains("ops@example.org").doesNotContain("chat");
+    }
+
+    private void undelete(UserMail ann) throws IOException {
+        // This is retried until the store has its level.
+        assertThatThrownBy(() -> ann.execute(new Action.Undelete(ANN, 0, UidSet.of(1), "", 0)))
+                .hasMessageContaining("purged");
+        ann.execute(new Action.Remove(ann.folders().getFirst().id(), UidSet.of(1), true));
+        assertThat(posthouse("undelete list ann").done()).contains("WARNING: This is a test");
+        posthouse("undelete restore ann --since 1h").done();
+        assertThat(ann.folders().getFirst().messages()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,77 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.app.DetachedProcesses;
+import org.posthouse.app.Installation;
+import org.posthouse.app.OwnFolder;
+import org.posthouse.testkit.Wait;
+import picocli.CommandLine;
+
+/// Other accounts of a machine do not get at mail.
+class OwnFolderTest {
+    @TempDir
+    private Path folder;
+
+    private static String permissions(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+    }
+
+    private static void posthouse(String... arguments) {
+        StringWriter said = new StringWriter();
+        CommandLine line = Main.commandLineFor(arguments[0]);
+        line.setOut(new PrintWriter(said)).setErr(new PrintWriter(said));
+        assertThat(line.execute(arguments)).as(said.toString()).isZero();
+    }
+
+    @Test
+    void aNewOneIsItsOwnersAndThoseAboveItAreNot() throws IOException {
+        Path made = folder.resolve("var/lib/posthouse");
+        OwnFolder.make(made);
+        assertThat(permissions(made)).isEqualTo("rwx------");
+        assertThat(permissions(made.getParent())).isNotEqualTo("rwx------");
+    }
+
+    @Test
+    void oneThatIsThereIsClosedAndAFileRefused() throws IOException {
+        Path open = Files.createDirectory(folder.resolve("open"));
+        Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxrwxr-x"));
+        OwnFolder.make(open);
+        assertThat(permissions(open)).isEqualTo("rwx------");
+        Path file = Files.createFile(folder.resolve("file"));
+        assertThatThrownBy(() -> OwnFolder.make(file)).isInstanceOf(FileAlreadyExistsException.class);
+    }
+
+    @Test
+    void whatCommandsMakeIsClosedAndAnOlderOneAtItsNextUse() throws IOException {
+        Path machine = folder.resolve("machine");
+        posthouse("cluster", "create", "a", "--dir", machine.toString(), "--address", "10.0.0.1", "--domain", "a.org");
+        Path server = folder.resolve("server");
+        posthouse("server", "create", "vs1", "--dir", server.toString(), "--domain", "example.org");
+        for (Path each : List.of(machine, server)) {
+            assertThat(permissions(each)).isEqualTo("rwx------");
+            Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+            var unused = Installation.open(each);
+            assertThat(permissions(each)).isEqualTo("rwx------");
+        }
+    }
+
+    @Test
+    void processesOfASampleClusterWriteForTheirOwnerOnly() throws IOException {
+        ProcessHandle process = DetachedProcesses.start(
+                folder, List.of("-XX:+UseSerialGC", "-Xlog:gc:" + folder + "/gc.log", "-version"), List.of());
+        Wait.until("the end of the process", () -> !process.isAlive());
+        assertThat(permissions(folder.resolve("gc.log"))).isEqualTo("rw-------");
+    }
+}

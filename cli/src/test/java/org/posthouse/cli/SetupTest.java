@@ -1,0 +1,194 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.app.AccessFile;
+import org.posthouse.app.FrontEndProcess;
+import org.posthouse.app.Machine;
+import org.posthouse.app.NodeProcess;
+import org.posthouse.cluster.Outsider;
+import org.posthouse.frontend.FrontEndSettings.Port;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.ScriptedNames;
+import org.posthouse.testkit.Wait;
+import picocli.CommandLine;
+
+/// `setup` with the services in this process, and `settings` on the cluster that it makes.
+@Timeout(600)
+class SetupTest {
+    private static final String FIRST = "127.0.0.41";
+    private static final String SECOND = "127.0.0.42";
+
+    @TempDir
+    private Path top;
+
+    private final List<AutoCloseable> running = new CopyOnWriteArrayList<>();
+    private final Set<Machine> started = ConcurrentHashMap.newKeySet();
+    private int base;
+    private String password;
+
+    @BeforeEach
+    void prepare() throws IOException {
+        base = FreePorts.base(List.of(FIRST, SECOND), List.of(0, 1, 2, 3));
+        password = " --password-file " + Files.writeString(top.resolve("password"), "\ufefflong-secret\r\n");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : running.reversed()) {
+            each.close();
+        }
+    }
+
+    private Typed setup(String address, String words) {
+        SetupCommand command = new SetupCommand(machine -> {
+            if (started.add(machine)) {
+                running.add(NodeProcess.start(machine.node(), RemoteCommands::new));
+                running.add(FrontEndProcess.start(machine.frontEnd()));
+            }
+            return "";
+        });
+        String none = Stream.of(Port.values()).map(port -> port.word() + "=0,").collect(Collectors.joining());
+        String ports = "replication=%d,link=%d,smtp=%d,imap=%d".formatted(base, base + 1, base + 2, base + 3);
+        return Typed.on(
+                new CommandLine(command),
+                top.resolve(address),
+                "--address " + address + " --listen " + address + " --port " + none + ports + " " + words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--cluster a/b --domain example.org --user ann, --cluster: a name has",
+        "--cluster a --domain localhost --user ann, not a domain like",
+        "--cluster a --domain example.org --user ann@example.net, no address in example.org",
+        "--create --set greylisting=maybe, greylisting is off",
+        "--create --port gopher=70, knows no 'gopher'",
+        "--create --join, --join goes with none",
+        "--admit n2, is given on the first machine",
+    })
+    void nothingIsWrittenAfterAWrongAnswer(String words, String said) throws IOException {
+        Path dir = Files.createDirectory(top.resolve(FIRST));
+        assertThat(setup(FIRST, words + password).refusal()).contains(said);
+        assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    void anotherServerAndOtherFilesAreLeftAlone() throws IOException {
+        try (ServerSocket _ = new ServerSocket(base + 2, 1, InetAddress.ofLiteral(FIRST))) {
+            assertThat(setup(FIRST, "--create").refusal()).contains("port " + (base + 2) + " for smtp");
+        }
+        Files.createDirectories(top.resolve(FIRST).resolve("ca"));
+        assertThat(setup(FIRST, "--create").refusal()).contains("is not empty");
+    }
+
+    @Test
+    void oneMachineServesAndAnotherJoinsWithOneToken() throws Exception {
+        ScriptedNames dns = new ScriptedNames().text("_dmarc.example.org", "v=DMARC1; p=reject");
+        running.add(dns);
+        String create =
+                "--cluster acme --domain Example.ORG. --user Ann --set outgoing=kept --set name-servers=127.0.0.1:"
+                        + dns.address().getPort() + password;
+        assertThat(setup(FIRST, create).done())
+                .containsSubsequence(
+                        "ann@example.org can log in",
+                        "n1-front answers",
+                        "Still to do",
+                        "MX example.org",
+                        "Get a certificate",
+                        "Add two machines")
+                .doesNotContain("DMARC _dmarc");
+        settings();
+
+        String token = " --token-file " + top.resolve("token");
+        var admitted = new FutureTask<>(() -> setup(FIRST, create + " --admit n2" + token));
+        Thread.ofPlatform().daemon().start(admitted);
+        assertThat(setup(SECOND, "--join --no-check" + token).done()).contains("served as mail.example.org");
+        assertThat(admitted.get().done()).contains("set up already").doesNotContain("can log in");
+        assertThat(top.resolve("token")).doesNotExist();
+        assertThat(top.resolve(SECOND).resolve("ca")).doesNotExist();
+        try (ImapClient client = ImapClient.connect(new InetSocketAddress(SECOND, base + 3), Wait.PATIENCE)) {
+            client.startTls();
+            client.login("ann@example.org", "long-secret");
+        }
+        try (ClusterControl control = ClusterControl.open(new Machine(top.resolve(SECOND)))) {
+            new Companions("n1").evict(control, _ -> {});
+            assertThat(control.image().certificates().outsiders().values().stream()
+                            .filter(Outsider::evicted)
+                            .map(Outsider::name))
+                    .containsExactlyInAnyOrder("n1-front", "n1-admin");
+        }
+    }
+
+    private Typed settings(String words) {
+        return Typed.on(new CommandLine(new SettingsCommand()), top.resolve(FIRST), words);
+    }
+
+    private void settings() throws IOException {
+        assertThat(settings("set Greylisting on --dry-run").done()).contains("would change from off to 60");
+        assertThat(settings("set greylisting=90").done()).contains("changed from off to 90");
+        assertThat(settings("get greylisting").done()).isEqualTo("90\n");
+        assertThat(settings("explain failback").refusal()).contains("but vs1/failback");
+        settings("set local:front-end/connections_per_address 7").done();
+        assertThat(settings("set local:front-end/connections-per-address 0").refusal())
+                .contains("1 or more");
+        assertThat(AccessFile.of(top.resolve(FIRST).resolve("front-end")).connectionsPerAddress())
+                .contains(7);
+    }
+
+    @Test
+    void aLocalSettingNeedsNoCluster() throws IOException {
+        Files.createDirectories(top.resolve(FIRST).resolve("front-end"));
+        new Machine(top.resolve(FIRST))
+                .write(new Machine.FrontEndFile(
+                        new UUID(0, 0),
+                        "f1",
+                        FIRST,
+                        new TreeMap<>(),
+                        "mail.example.org",
+                        "example.org",
+                        new TreeMap<>()));
+        settings("set local:front-end/recipients 7").done();
+        assertThat(settings("get local:front-end/recipients").done()).isEqualTo("7\n");
+    }
+
+    @Test
+    void theSupervisorStartsWhatIsSetUpAndEndsIt() throws IOException {
+        Machine machine = new Machine(top.resolve(FIRST));
+        Path pids = Files.createFile(top.resolve("pids"));
+        Path launcher = Files.writeString(top.resolve("launcher"), "#!/bin/sh\necho $$ >>../pids\nexec sleep 600\n");
+        Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+        try (Supervisor supervisor = new Supervisor(machine, launcher.toString(), false)) {
+            supervisor.start();
+            Files.createFile(MachineService.NODE.file(machine));
+            Wait.until("it is started", () -> Files.readAllLines(pids).size() == 1);
+            new DetachedSupervisor(machine).restart(MachineService.NODE);
+            Wait.until("it is started again", () -> Files.readAllLines(pids).size() == 2);
+        }
+        assertThat(Files.readAllLines(pids))
+                .allMatch(pid -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
+    }
+}

@@ -1,0 +1,140 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.posthouse.app.TextTable;
+import org.posthouse.app.Troubles;
+
+/// What `status` tells people, at 3 a.m. too.
+class StatusTextTest {
+    private static final long NOW = 1_800_000_000_000L;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final String WELL = """
+            {"cluster": {"name": "acme", "coordinator": "n1",
+               "quorum": {"voters": 3, "alive": 3, "needed": 2, "held": true}},
+             "nodes": [
+              {"name": "n1", "state": "up", "duty": "active", "address": "mail-node-1.example.org", "votes": true,
+               "certificateEnds": 1830000000000},
+              {"name": "n2", "state": "up", "duty": "active", "address": "10.0.0.2", "votes": true},
+              {"name": "n3", "state": "up", "duty": "draining", "address": "10.0.0.3", "votes": true}],
+             "virtualServers": [
+              {"name": "vs1", "state": "online", "owner": "n1", "heir": "n2", "survivesOwnerLoss": true, "reason": "",
+               "replicas": [{"node": "n1", "role": "leader", "lag": 0, "keptEntries": -1},
+                            {"node": "n2", "role": "voter", "lag": 120345, "keptEntries": -1},
+                            {"node": "n3", "role": "adding", "lag": 99999, "keptEntries": -1}]}],
+             "frontEnds": [{"name": "f1", "state": "up", "address": "192.0.2.1", "connections": 7,
+               "holds": ["192.0.2.10/24"], "certificateEnds": 1830000000000}],
+             "publicAddresses": [{"address": "192.0.2.10/24", "networkInterface": "", "holder": "f1",
+               "held": true, "epoch": 3, "trouble": ""}]}
+            """;
+
+    private static final String FULL = "/nodes/1/disk={\"trouble\": \"full\", \"freeBytes\": 0, \"since\": ";
+
+    private static JsonNode status(String... changes) throws IOException {
+        JsonNode status = JSON.readTree(WELL);
+        for (String change : changes) {
+            int equals = change.indexOf('=');
+            int slash = change.lastIndexOf('/', equals);
+            ((ObjectNode) status.at(change.substring(0, slash)))
+                    .set(change.substring(slash + 1, equals), JSON.readTree(change.substring(equals + 1)));
+        }
+        return status;
+    }
+
+    @Test
+    void whenAllIsWellItSaysSoAndNothingElse() throws IOException {
+        String text = StatusText.of(status(), NOW);
+        assertThat(text)
+                .startsWith("acme: all is well; all virtual servers online. 3 of 3 votes, coordinator n1.\n\nNODE ")
+                .doesNotContain("Means:");
+        assertThat(Troubles.of(status(), NOW)).isEmpty();
+        assertThat(text.lines()).allMatch(line -> line.length() <= StatusText.COLUMNS);
+    }
+
+    @Test
+    void justAfterARecoveryNoVoteIsRecordedAndNoneMissed() throws IOException {
+        JsonNode status = status("/cluster/quorum={\"voters\": 0, \"alive\": 0, \"needed\": 1, \"held\": false}");
+        assertThat(StatusText.of(status, NOW)).doesNotContain("No majority", "0 of 0");
+    }
+
+    static Stream<List<String>> troubles() {
+        long ago = NOW - TimeUnit.MINUTES.toMillis(124);
+        String n1Down = "/nodes/0/state=\"down\"";
+        String since = "/nodes/0/since=" + ago;
+        String unsafe = "/virtualServers/0/survivesOwnerLoss=false";
+        return Stream.of(
+                List.of("n1 is down (since", n1Down, since),
+                List.of(", for 2 h 4 min)", n1Down, since),
+                List.of("the next loss is survived too", n1Down),
+                List.of("the next loss may stop vs1", n1Down, unsafe),
+                List.of("posthouse node evict n1", n1Down),
+                List.of("n1 is down, and written off", "/nodes/0/state=\"lost\""),
+                List.of("n2: disk full, 0 bytes free (since", FULL + ago + "}"),
+                List.of("the node owns nothing any more", FULL + ago + "}"),
+                List.of("n2 was admitted and has not been heard yet", "/nodes/1/state=\"joining\""),
+                List.of("vs1 does not survive the loss of its owner", unsafe),
+                List.of(
+                        "Bring n1 back, with what is on its disk",
+                        n1Down,
+                        "/virtualServers/0/state=\"failed\"",
+                        "/virtualServers/0/reason=\"only 1 of its 2 replicas lives, 2 are needed; missing: n1\""),
+                List.of("users cannot read mail", "/virtualServers/0/state=\"failed\""),
+                List.of(
+                        "posthouse group online vs1",
+                        "/virtualServers/0/state=\"offline\"",
+                        "/virtualServers/0/reason=\"an operator took it offline\""),
+                List.of("Users lack what is not online", "/virtualServers/0/state=\"partially-online\""),
+                List.of("replica of vs1 on n2 is out of service", "/virtualServers/0/replicas/1/role=\"failed\""),
+                List.of(
+                        "No majority: 1 of 3 nodes that vote",
+                        "/cluster/quorum/held=false",
+                        "/cluster/quorum/alive=1",
+                        n1Down),
+                List.of("No majority: 0 of 3", "/cluster/quorum/held=false", "/cluster/quorum/alive=0"),
+                List.of("Front end f1 is down", "/frontEnds/0/state=\"down\"", "/frontEnds/0/silentMillis=70000"),
+                List.of("No front end has 192.0.2.10/24", "/publicAddresses/0/held=false"),
+                List.of(
+                        "Certificates end in 1 day and are not renewed: operator/ here",
+                        "/operator={\"name\": \"operator/ here\", \"certificateEnds\": "
+                                + (NOW + TimeUnit.DAYS.toMillis(1)) + "}"),
+                List.of(
+                        "Certificates end in 42 days and are not renewed: n1, f1",
+                        "/frontEnds/0/certificateEnds=" + (NOW + TimeUnit.DAYS.toMillis(43) - 1),
+                        "/nodes/0/certificateEnds=" + (NOW + TimeUnit.DAYS.toMillis(50))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("troubles")
+    void whatIsWrongComesFirstWithWhatItMeansAndWhatToDo(List<String> row) throws IOException {
+        JsonNode status = status(row.stream().skip(1).toArray(String[]::new));
+        String text = StatusText.of(status, NOW);
+        assertThat(text.replaceAll("\\s+", " ")).contains(row.getFirst());
+        assertThat(text.substring(0, text.indexOf("\nNODE "))).contains("wrong", "  Means: ", "  Do:    ");
+        assertThat(text.lines()).allMatch(line -> line.length() <= StatusText.COLUMNS);
+    }
+
+    @Test
+    void manyOwnedStandBelowEachOther() throws IOException {
+        TextTable table = new TextTable("NODE", "OWNS")
+                .row("n1", "vs1, vs2, vs3, vs4")
+                .note("a note that is long")
+                .within(22);
+        assertThat(table.toString()).isEqualTo("""
+                NODE  OWNS
+                n1    vs1, vs2, vs3,
+                      vs4
+                  a note that is long
+                """);
+    }
+}

@@ -1,0 +1,50 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.posthouse.app.ClusterFolder;
+import picocli.CommandLine;
+
+/// A command that has run in this process.
+record Typed(int status, String out, String err) {
+
+    /// @param words with blanks between
+    static Typed on(CommandLine line, Path dir, String words) {
+        return on(line, Stream.concat(Stream.of(words.split(" ")), Stream.of("--dir", dir.toString())));
+    }
+
+    static Typed on(CommandLine line, Stream<String> words) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        int status = line.execute(words.toArray(String[]::new));
+        return new Typed(status, out.toString(), err.toString());
+    }
+
+    /// Commands that ask for the status look whether a process of the cluster runs.
+    static void noteProcess(ClusterFolder cluster) throws IOException {
+        String stat = Files.readString(Path.of("/proc/self/stat"));
+        String started = stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19];
+        Files.writeString(
+                Files.createDirectories(cluster.process("n1").resolve("run")).resolve("pid"),
+                ProcessHandle.current().pid() + " " + started);
+    }
+
+    /// What it printed; it must have succeeded.
+    String done() {
+        assertThat(status).as(out + err).isZero();
+        return out;
+    }
+
+    /// Why it failed; it must have.
+    String refusal() {
+        assertThat(status).as(out).isNotZero();
+        return err;
+    }
+}

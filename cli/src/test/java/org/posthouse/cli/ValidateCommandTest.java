@@ -1,0 +1,197 @@
+package org.posthouse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.app.Machine;
+import org.posthouse.app.Reports;
+import org.posthouse.link.Authority;
+import org.posthouse.support.Catalog;
+import org.posthouse.support.ClusterFacts;
+import org.posthouse.support.NodeFacts;
+import org.posthouse.support.Report;
+import org.posthouse.support.Rule;
+import picocli.CommandLine;
+
+class ValidateCommandTest {
+    private static final Path EXAMPLES = Path.of(System.getProperty("posthouse.root"), "docs/inventories");
+
+    @TempDir
+    private Path folder;
+
+    private StringWriter said;
+
+    private int posthouse(String... arguments) {
+        said = new StringWriter();
+        CommandLine line = Main.commandLineFor(arguments[0]);
+        line.setOut(new PrintWriter(said, true));
+        line.setErr(new PrintWriter(said, true));
+        return line.execute(arguments);
+    }
+
+    @Test
+    void anInventoryIsReportedAsTextAsJsonAndAsAPage() throws IOException {
+        String file = EXAMPLES.resolve("pacemaker.yaml").toString();
+        Path page = folder.resolve("report.html");
+        assertThat(posthouse("validate", "--inventory", file, "--html", page.toString()))
+                .isEqualTo(3);
+        assertThat(said.toString()).contains("acme is unsupported, by front-end-on-node");
+        assertThat(Files.readString(page)).startsWith("<!doctype html>").contains("Pacemaker decides");
+        assertThat(posthouse("validate", "--inventory", file, "--json")).isEqualTo(3);
+        JsonNode json = Reports.JSON.readTree(said.toString());
+        assertThat(json.path("level").asText()).isEqualTo("unsupported");
+        assertThat(json.path("verdicts").size()).isGreaterThan(30);
+        assertThat(posthouse(
+                        "validate",
+                        "--inventory",
+                        EXAMPLES.resolve("planned.yaml").toString()))
+                .as(said.toString())
+                .isZero();
+    }
+
+    @Test
+    void aBrokenInventoryIsAnErrorWithItsPlace() throws IOException {
+        Path file = folder.resolve("broken.yaml");
+        Files.writeString(file, "cluster: {name: a}\nnodes: [{nam: n1}]\n");
+        assertThat(posthouse("validate", "--inventory", file.toString())).isEqualTo(1);
+        assertThat(said.toString()).contains("broken.yaml, line 2, column 9: a node needs 'name'");
+    }
+
+    @Test
+    void aRuleIsExplainedAndAnUnknownOneIsAWrongArgument() {
+        assertThat(posthouse("validate", "--explain", "front-end-on-node")).isZero();
+        assertThat(said.toString()).contains("KB 837852").contains("unsupported at best");
+        assertThat(posthouse("validate", "--explain", "nonsense")).isEqualTo(2);
+        assertThat(said.toString()).contains("there is no rule 'nonsense', but third-party-service");
+    }
+
+    @Test
+    void aPlanIsProposedAndCanBeValidated() throws IOException {
+        String from = EXAMPLES.resolve("exchange-2003.yaml").toString();
+        assertThat(posthouse("plan", "--from", from)).isZero();
+        assertThat(said.toString())
+                .contains("EVS1: owner n1, heir n4")
+                .contains("The loss of any one node is survived");
+        List<String> commands = said.toString()
+                .lines()
+                .filter(line -> line.startsWith("  posthouse "))
+                .map(line -> line.replaceAll("^ *posthouse | +(#|&&).*", ""))
+                .toList();
+        assertThat(commands)
+                .containsSubsequence(
+                        "setup --admit n4",
+                        "group create evs3",
+                        "user point --all --at imaps://old.example.com:993 --master-user CORP/migrator/%n",
+                        "user move-in --all");
+        commands.stream().map(line -> line.split(" ")).forEach(words -> Main.commandLineFor(words[0])
+                .parseArgs(words));
+        assertThat(posthouse("plan", "--from", from, "--inventory")).isZero();
+        Path plan = folder.resolve("plan.yaml");
+        Files.writeString(plan, said.toString());
+        assertThat(posthouse("validate", "--inventory", plan.toString())).isZero();
+    }
+
+    @Test
+    void reportsAreKeptListedAndCompared() throws IOException {
+        Reports reports = new Reports(folder);
+        ClusterFacts planned = InventoryFile.read(EXAMPLES.resolve("planned.yaml"));
+        ClusterFacts pacemaker = InventoryFile.read(EXAMPLES.resolve("pacemaker.yaml"));
+        assertThat(posthouse("validate", "--compare", "--dir", folder.toString()))
+                .isEqualTo(1);
+        String first = reports.keep(Report.of(planned, Catalog.builtIn(), 1_000_000, "a test"));
+        reports.keep(Report.of(pacemaker, Catalog.builtIn(), 2_000_000, "a test"));
+        assertThat(posthouse("validate", "--compare", "--dir", folder.toString()))
+                .isEqualTo(3);
+        assertThat(said.toString())
+                .contains("Was supported, is unsupported now.")
+                .contains("+ third-party-service: acme");
+        assertThat(posthouse("validate", "--dir", folder.toString(), "--compare", first, first))
+                .isZero();
+        assertThat(posthouse("validate", "--history", "--dir", folder.toString()))
+                .isZero();
+        assertThat(said.toString()).contains(first + "  supported");
+        for (int i = 0; i < Reports.KEPT_MAX + 3; i++) {
+            reports.keep(Report.of(planned, Catalog.builtIn(), 3_000_000 + i * 1000L, "a test"));
+        }
+        assertThat(reports.names()).hasSize(Reports.KEPT_MAX).doesNotContain(first);
+    }
+
+    @Test
+    void aCertifiedRunCountsForAsLongAsItsSignatureFits() throws IOException {
+        Machine machine = new Machine(folder);
+        Authority authority = Authority.create(machine.authority(), "acme");
+        authority.issuePeer("operator:admin", List.of("127.0.0.1"), folder.resolve("operator/tls"));
+        Report passed = Report.of(tested(), Catalog.builtIn(), 1_000_000, "a test");
+        assertThat(passed.with(Rule.Outcome.BROKEN).stream().map(Rule.Verdict::rule))
+                .containsExactly("kernel-tested");
+        Path record = Certified.make(machine, passed);
+        Report again = Report.of(tested(), Certified.catalog(machine), 1_000_000, "a test");
+        assertThat(again.with(Rule.Outcome.BROKEN)).isEmpty();
+        Files.writeString(record, Files.readString(record).replace("5.4.0", "5.5.0"));
+        assertThatThrownBy(() -> Certified.catalog(machine)).hasMessageContaining("the signature does not fit");
+
+        Path stranger = folder.resolve("stranger");
+        Authority.create(stranger.resolve("ca"), "stranger")
+                .issuePeer("operator:admin", List.of("127.0.0.1"), stranger.resolve("operator/tls"));
+        Path foreign = Certified.make(new Machine(stranger), passed);
+        Files.move(foreign, record, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        assertThatThrownBy(() -> Certified.catalog(machine)).hasMessageContaining("nobody vouches for it");
+    }
+
+    /// The planned example, as if it had been measured, on a kernel that nobody has tried.
+    private static ClusterFacts tested() throws IOException {
+        ClusterFacts planned = InventoryFile.read(EXAMPLES.resolve("planned.yaml"));
+        List<NodeFacts> nodes = planned.nodes().stream()
+                .map(node -> new NodeFacts(
+                        node.name(),
+                        node.witness(),
+                        node.votes(),
+                        true,
+                        node.place(),
+                        new NodeFacts.Platform(
+                                node.platform().operatingSystem(),
+                                Optional.of("5.4.0"),
+                                node.platform().java(),
+                                node.platform().release(),
+                                node.platform().processors(),
+                                node.platform().memoryBytes(),
+                                node.platform().clockSource()),
+                        new NodeFacts.Folder(
+                                node.folder().fileSystem(),
+                                node.folder().mountOptions(),
+                                node.folder().freeBytes(),
+                                node.folder().totalBytes(),
+                                node.folder().writeCache(),
+                                node.folder().rotating(),
+                                Optional.of(new NodeFacts.Fsync(200, 90, 200, 900, 4000))),
+                        Optional.of(true),
+                        node.limits(),
+                        node.interfaces(),
+                        node.addresses(),
+                        node.certificates(),
+                        node.duties()))
+                .toList();
+        return new ClusterFacts(
+                planned.name(),
+                true,
+                planned.mailServer(),
+                planned.service(),
+                planned.catalogued(),
+                nodes,
+                planned.frontEnds(),
+                planned.directoryServers(),
+                planned.virtualServers(),
+                planned.paths(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,73 @@
+package org.posthouse.console;
+
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.Operations;
+import org.posthouse.admin.Permission;
+
+/// What every template knows of the request.
+///
+/// @param caller empty on the way in
+/// @param now in the browser's time zone
+/// @param notice what the last action did, or `""`
+/// @param warning about the session, or `""`
+record PageFrame(
+        String cluster,
+        String path,
+        String query,
+        Optional<Caller> caller,
+        Operations operations,
+        ZonedDateTime now,
+        String notice,
+        String warning) {
+    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.US);
+    private static final DateTimeFormatter THIS_YEAR = DateTimeFormatter.ofPattern("d MMM, HH:mm", Locale.US);
+    private static final DateTimeFormatter OTHER_YEAR = DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm", Locale.US);
+
+    List<Menu.Section> menu() {
+        return caller.map(Menu::of).orElse(List.of());
+    }
+
+    /// An administrator's menu is long, so it has the pages about their own mail only while they are at their account.
+    boolean lists(Menu.Link link) {
+        return !link.path().startsWith("/my/") || path.startsWith("/my/") || path.startsWith("/account");
+    }
+
+    boolean may(Permission permission) {
+        return caller.filter(who -> who.may(permission)).isPresent();
+    }
+
+    /// Whether the caller may run an operation.
+    boolean offers(String operation) {
+        return may(operations.named(operation).permission());
+    }
+
+    /// This page again, with its search.
+    String url() {
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    /// The value of `aria-current`; null leaves the attribute out.
+    String current(Menu.Link link) {
+        return path.equals(link.path()) || path.startsWith(link.path() + "/") ? "page" : null;
+    }
+
+    /// To the minute, and with the date even today.
+    String dateAndTime(long millis) {
+        return THIS_YEAR.format(Instant.ofEpochMilli(millis).atZone(now.getZone()));
+    }
+
+    /// Milliseconds since 1970, with as much of the date as is needed.
+    String time(long millis) {
+        ZonedDateTime then = Instant.ofEpochMilli(millis).atZone(now.getZone());
+        if (then.getYear() != now.getYear()) {
+            return OTHER_YEAR.format(then);
+        }
+        return (then.getDayOfYear() == now.getDayOfYear() ? TODAY : THIS_YEAR).format(then);
+    }
+}

@@ -1,0 +1,62 @@
+package org.posthouse.console;
+
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.HttpRules;
+import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import org.posthouse.admin.Caller;
+import org.posthouse.admin.ClusterView;
+import org.posthouse.admin.DeniedException;
+import org.posthouse.admin.Operations;
+import org.posthouse.admin.Permission;
+import org.posthouse.admin.Problem;
+
+/// Where pages are registered, and the one place that turns their failures into answers.
+///
+/// @param callers says who is signed in
+record PageRoutes(
+        HttpRules rules,
+        ClusterView cluster,
+        Operations operations,
+        Function<ServerRequest, Optional<Caller>> callers) {
+
+    /// Answers a request, or throws a [Problem].
+    interface Page {
+        void serve(Visit visit) throws IOException;
+    }
+
+    void get(String path, Permission needed, Page page) {
+        get(path, visit -> {
+            visit.caller().require(needed);
+            page.serve(visit);
+        });
+    }
+
+    /// Open to all, unless the page asks for [Visit#caller].
+    void get(String path, Page page) {
+        rules.get(path, handler(page));
+    }
+
+    /// Open to all, unless the page asks for [Visit#caller] or runs an operation.
+    void post(String path, Page page) {
+        rules.post(path, handler(page));
+    }
+
+    private Handler handler(Page page) {
+        return (request, response) -> {
+            Visit visit = new Visit(this, request, response);
+            try {
+                visit.identify();
+                page.serve(visit);
+            } catch (Problem problem) {
+                visit.fail(problem.status(), problem.getMessage());
+            } catch (DeniedException denied) {
+                visit.fail(403, denied.getMessage());
+            } catch (IOException failure) {
+                visit.fail(503, String.valueOf(failure.getMessage()));
+            }
+        };
+    }
+}

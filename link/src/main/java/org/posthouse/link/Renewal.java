@@ -1,0 +1,225 @@
+package org.posthouse.link;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.posthouse.wire.Pem;
+import org.posthouse.wire.TlsIdentity;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a process's certificates from ending: when two thirds of the time of one are over, it has it renewed where
+/// the authority's key is, by [Renewing] at the other end of a link, or in this process where that is beside it. Both
+/// its certificate towards peers and, unless that is somebody else's, the one that mail clients see.
+///
+/// The key stays, and so do links: a renewed certificate counts as the one before ([PeerCertificate]).
+public final class Renewal implements AutoCloseable {
+    /// Kind of the call: a certificate, answered by one that is good for longer.
+    public static final String KIND = "renew-certificate";
+
+    private static final Duration LOOK_EVERY = Duration.ofHours(1);
+    private static final int LOOKS_MIN = 50; // in the life of a certificate
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
+
+    private final PeerIdentity identity;
+    private final Path authority;
+    private final Supplier<List<Link>> peers;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private String lastFailure = "";
+
+    private Renewal(PeerIdentity identity, Path authority, Supplier<List<Link>> peers) {
+        this.identity = identity;
+        this.authority = authority;
+        this.peers = peers;
+    }
+
+    /// Begins to look after a process's certificates.
+    ///
+    /// @param authority folder where the authority's key may be, now or later
+    /// @param peers links to those that may have it
+    public static Renewal start(PeerIdentity identity, Path authority, Supplier<List<Link>> peers) {
+        Renewal renewal = new Renewal(identity, authority, peers);
+        Thread.ofPlatform().daemon().name("renew-certificates").start(renewal::run);
+        return renewal;
+    }
+
+    /// The same once, for a process that ends soon.
+    public static void once(PeerIdentity identity, Path authority, Supplier<List<Link>> peers) {
+        try {
+            new Renewal(identity, authority, peers).look();
+        } catch (IOException e) {
+            LOG.debug("The certificate of {} was not renewed this time.", identity.name(), e);
+        }
+    }
+
+    /// Before a process loads its certificates: renews those that have ended, if the authority's key is here.
+    ///
+    /// @param folder of [PeerIdentity]'s files
+    public static void beforeStart(Path folder, Path authority) throws IOException {
+        Path own = folder.resolve(PeerIdentity.CHAIN_FILE);
+        if (Files.exists(own) && ended(Pem.certificates(own).getFirst()) && Authority.exists(authority)) {
+            Authority here = Authority.open(authority);
+            Pem.write(own, Pem.text(here.renewed(Pem.certificates(own).getFirst())));
+            LOG.info("The certificate in {} had ended; it was renewed with the authority in {}.", own, authority);
+        }
+    }
+
+    private static boolean ended(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+    }
+
+    private void run() {
+        try {
+            do {
+                try {
+                    look();
+                    lastFailure = "";
+                } catch (IOException e) {
+                    failed(String.valueOf(e.getMessage()));
+                }
+            } while (!closed.await(pause().toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
+        }
+    }
+
+    private Duration pause() {
+        Duration often = life(identity.shown()).dividedBy(LOOKS_MIN);
+        return often.compareTo(LOOK_EVERY) < 0 ? often : LOOK_EVERY;
+    }
+
+    private static Duration life(X509Certificate certificate) {
+        return Duration.between(
+                certificate.getNotBefore().toInstant(),
+                certificate.getNotAfter().toInstant());
+    }
+
+    /// Whether only a third of its time is left.
+    static boolean due(X509Certificate certificate) {
+        return Instant.now()
+                .isAfter(certificate
+                        .getNotAfter()
+                        .toInstant()
+                        .minus(life(certificate).dividedBy(3)));
+    }
+
+    /// @throws IOException if one is due and cannot be renewed
+    private void look() throws IOException {
+        if (due(identity.shown())) {
+            identity.show(renewed(identity.shown()));
+            LOG.info(
+                    "The certificate of {} was renewed, it is good until {}.",
+                    identity.name(),
+                    identity.certificate().expires());
+        }
+        Path server = identity.folder().resolve(TlsIdentity.SERVER_CHAIN_FILE);
+        if (Files.exists(server)) {
+            X509Certificate shown = Pem.certificates(server).getFirst();
+            if (due(shown) && identity.issued(shown)) {
+                Pem.write(server, Pem.text(renewed(shown)));
+                LOG.info("The certificate for mail clients in {} was renewed.", server);
+            }
+        }
+    }
+
+    /// Once for each reason: it is tried for months.
+    private void failed(String why) {
+        if (!why.equals(lastFailure)) {
+            LOG.warn(
+                    "A certificate of {} cannot be renewed yet; its own ends at {}. {}",
+                    identity.name(),
+                    identity.certificate().expires(),
+                    why);
+        }
+        lastFailure = why;
+    }
+
+    private List<X509Certificate> renewed(X509Certificate certificate) throws IOException {
+        String last = "no node can be reached";
+        if (Authority.exists(authority)) {
+            try {
+                return Authority.open(authority).renewed(certificate);
+            } catch (IOException e) {
+                last = "that in " + authority + " cannot be used: " + e;
+            }
+        }
+        for (Link peer : peers.get()) {
+            try {
+                byte[] answer = peer.call(new Opening(KIND, new TreeMap<>()), certificate.getEncoded(), ANSWER_MAX);
+                X509Certificate renewed = certificate(answer);
+                return identity.chain(renewed);
+            } catch (IOException e) {
+                last = peer.peer() + ": " + e.getMessage();
+            } catch (GeneralSecurityException e) {
+                last = peer.peer() + " sent something else: " + e.getMessage();
+            }
+        }
+        throw new IOException("the authority's folder ca/ is to be on the machine of a running node; " + last);
+    }
+
+    private static X509Certificate certificate(byte[] encoded) throws GeneralSecurityException {
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+
+    /// The other end: renews for whoever shows the certificate, where the authority's key is.
+    public static final class Renewing implements LinkService {
+        private final Path authority;
+        private final Supplier<Optional<String>> objection;
+
+        /// @param authority folder where the authority's key may be, now or later
+        /// @param objection why certificates of nodes are not to be renewed now, if they are not
+        public Renewing(Path authority, Supplier<Optional<String>> objection) {
+            this.authority = authority;
+            this.objection = objection;
+        }
+
+        @Override
+        public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+            if (!Authority.exists(authority)) {
+                throw new IOException("the authority is not here");
+            }
+            try {
+                X509Certificate before = certificate(request);
+                Optional<String> name = PeerIdentity.peerName(before);
+                if (name.isPresent()) {
+                    requireOwn(from, before);
+                    Optional<String> not = from.peer().startsWith("node:") ? objection.get() : Optional.empty();
+                    if (not.isPresent()) {
+                        throw new IOException(not.get());
+                    }
+                }
+                return Authority.open(authority).renewed(before).getFirst().getEncoded();
+            } catch (GeneralSecurityException e) {
+                throw new IOException("that is no certificate: " + e.getMessage(), e);
+            }
+        }
+
+        /// A refused certificate makes no link, so none is renewed.
+        private static void requireOwn(Link from, X509Certificate certificate) throws IOException {
+            if (!from.certificate()
+                    .fingerprint()
+                    .equals(PeerCertificate.of(certificate).fingerprint())) {
+                throw new IOException("that is not the certificate that " + from.peer() + " shows");
+            }
+        }
+    }
+}

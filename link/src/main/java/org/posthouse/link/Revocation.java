@@ -1,0 +1,72 @@
+package org.posthouse.link;
+
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Certificates of the cluster's authority that this process does not accept any more, and why. Somebody else knows
+/// them and says so here; links look here at each handshake, and end those that stand when more become known.
+public final class Revocation {
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile Map<String, String> reasons = Map.of();
+
+    private volatile ByName byName = (_, _) -> Optional.empty();
+
+    /// Knows peers by name, whichever certificates they have.
+    public interface ByName {
+        /// Why a peer that shows this certificate is refused; empty if it is not.
+        Optional<String> refusal(String peer, String fingerprint);
+    }
+
+    Revocation() {}
+
+    /// Refuses also whom this says from now on. To be called by one thread at a time.
+    public void refuseByName(ByName now) {
+        byName = now;
+        listeners.forEach(Runnable::run);
+    }
+
+    /// Why a certificate does not count as that of a node; empty if it does.
+    public Optional<String> reasonAsNode(X509Certificate certificate) {
+        return PeerIdentity.peerName(certificate).filter(LinkServices::nodes).isPresent()
+                ? reason(certificate)
+                : Optional.of("that is not the certificate of a node of this cluster");
+    }
+
+    /// Why a peer is refused, by its name or its certificate; empty if it is not.
+    Optional<String> reason(String peer, PeerCertificate certificate) {
+        return reason(certificate).or(() -> byName.refusal(peer, certificate.fingerprint()));
+    }
+
+    /// Refuses these from now on, and no others. To be called by one thread at a time.
+    ///
+    /// @param reasons by fingerprint, as [PeerCertificate] has it: for people, on both sides
+    public void refuse(Map<String, String> reasons) {
+        if (!reasons.equals(this.reasons)) {
+            this.reasons = Map.copyOf(reasons);
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    /// Why a certificate is refused; empty if it is not.
+    public Optional<String> reason(X509Certificate certificate) {
+        // Hardly ever is there any: then nothing is hashed.
+        return reasons.isEmpty() ? Optional.empty() : reason(PeerCertificate.of(certificate));
+    }
+
+    /// The same.
+    public Optional<String> reason(PeerCertificate certificate) {
+        return Optional.ofNullable(reasons.get(certificate.fingerprint()));
+    }
+
+    /// To be told of changes, on the thread that makes them: return at once.
+    void listen(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    void leave(Runnable listener) {
+        listeners.remove(listener);
+    }
+}

@@ -1,0 +1,260 @@
+package org.posthouse.nntp;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.folders.PublicFolders;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.StoreException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The Message-IDs that a virtual server's newsgroups have or recently had, and where each article is.
+///
+/// It follows the folders, and reads what is new in them before it answers. So an article is known from the log entry
+/// that stores it, whether it came by news, mail or IMAP, and no owner can die between the two. What was read is
+/// written to memos later, in one entry with how far each folder was read:
+/// - `<ID>`: a dot, and ` MAILBOX:UID` for each place;
+/// - `age SECONDS<ID>`: since when it counts for expiry;
+/// - `read MAILBOX`: a UID.
+final class ArticleHistory {
+    private static final Logger LOG = LoggerFactory.getLogger(ArticleHistory.class);
+    private static final String TABLE = "news-history";
+    private static final String AGE = "age ";
+    private static final String READ = "read ";
+    private static final String NOWHERE = ".";
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final int BATCH_MAX = 250;
+    private static final int PLACES_MAX = 2 * NewArticle.GROUPS_MAX;
+
+    private final MailStore store;
+    private final String pathName;
+    private final InstantSource clock;
+    private final Map<Long, Followed> followed = new HashMap<>();
+    private final Set<Long> changed = ConcurrentHashMap.newKeySet();
+    private final SortedMap<String, String> unwritten = new TreeMap<>();
+    private Epoch epoch;
+    private PublicMetadata metadata;
+
+    /// Where an article is.
+    record Place(long mailboxId, long uid) {}
+
+    private record Followed(String newsgroup, MailStore.Watch watch) {}
+
+    ArticleHistory(MailStore store, String pathName, InstantSource clock) {
+        this.store = store;
+        this.pathName = pathName;
+        this.clock = clock;
+    }
+
+    /// All copies of an article that are in newsgroups now, the oldest first. Rights are the caller's business.
+    ///
+    /// @param messageId with its brackets
+    synchronized List<Place> find(String messageId) {
+        catchUp();
+        return places(messageId).stream()
+                .filter(place -> followed.containsKey(place.mailboxId))
+                .toList();
+    }
+
+    /// Whether it is here, or was.
+    synchronized boolean knows(String messageId) {
+        catchUp();
+        return memo(messageId).isPresent();
+    }
+
+    /// Notes one that is in no folder. That is on a majority when this returns.
+    synchronized void remember(String messageId) {
+        if (!knows(messageId)) {
+            note(messageId, List.of());
+        }
+        write();
+    }
+
+    /// Reads what has come to these folders now, before somebody can delete it.
+    synchronized void arrived(List<Long> mailboxIds) {
+        changed.addAll(mailboxIds);
+        catchUp();
+    }
+
+    /// Writes what was read, and forgets some of what is gone and would be refused as too old anyway.
+    ///
+    /// @return whether there is more to forget
+    synchronized boolean tend(Duration cutOff) {
+        catchUp();
+        write();
+        String due = age(cutOff.plus(NewArticle.AHEAD_MAX));
+        Set<String> old = store.memos(TABLE, AGE, AGE, BATCH_MAX).headMap(due).keySet();
+        for (String key : old) {
+            String messageId = key.substring(due.length());
+            List<Place> places = places(messageId);
+            unwritten.put(key, "");
+            unwritten.put(messageId, "");
+            if (!places.isEmpty()) {
+                note(messageId, places);
+            }
+        }
+        write();
+        return old.size() == BATCH_MAX;
+    }
+
+    private void catchUp() {
+        Epoch now = store.enter();
+        if (!now.equals(epoch)) { // other owners may have written since
+            forget();
+            epoch = now;
+        }
+        follow();
+        for (Long mailboxId : List.copyOf(changed)) {
+            changed.remove(mailboxId);
+            try {
+                read(mailboxId);
+            } catch (StoreException e) {
+                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
+                    changed.add(mailboxId);
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void follow() {
+        PublicMetadata now = store.publicMetadata();
+        if (now.equals(metadata)) {
+            return;
+        }
+        Set<Long> left = new HashSet<>(followed.keySet());
+        unfollow();
+        for (var folder : new PublicFolders(store).all()) {
+            long id = folder.id();
+            if (!folder.settings().newsgroup().isEmpty()) {
+                followed.put(id, new Followed(folder.settings().newsgroup(), store.watch(id, () -> changed.add(id))));
+                changed.add(id);
+            }
+            left.remove(id);
+        }
+        left.forEach(id -> unwritten.put(READ + id, ""));
+        metadata = now;
+    }
+
+    private void read(long mailboxId) {
+        while (followed.containsKey(mailboxId)) {
+            long uid = memo(READ + mailboxId).map(Long::parseLong).orElse(0L);
+            Arrivals next = Arrivals.after(store, mailboxId, uid, BATCH_MAX);
+            if (next.reached() == uid) {
+                return;
+            }
+            next.rows().forEach(this::read);
+            unwritten.put(READ + mailboxId, Long.toString(next.reached()));
+            if (unwritten.size() >= BATCH_MAX) {
+                writeIfPossible();
+            }
+        }
+    }
+
+    private void read(MessageRow row) {
+        String newsgroup = followed.get(row.mailboxId()).newsgroup;
+        try (Article article = Article.open(store, pathName, newsgroup, row)) {
+            List<Place> places = new ArrayList<>(places(article.messageId()));
+            Place place = new Place(row.mailboxId(), row.uid());
+            if (places.size() < PLACES_MAX && !places.contains(place)) {
+                places.add(place);
+            }
+            note(article.messageId(), places);
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.CORRUPT && e.kind() != StoreException.Kind.GONE) {
+                throw e;
+            }
+            LOG.warn("Article {} of {} will not be found by its Message-ID: {}", row.uid(), newsgroup, e.getMessage());
+        }
+    }
+
+    private void note(String messageId, List<Place> places) {
+        if (memo(messageId).isEmpty()) {
+            unwritten.put(age(Duration.ZERO) + messageId, NOWHERE);
+        }
+        unwritten.put(
+                messageId,
+                places.stream()
+                        .map(place -> " " + place.mailboxId + ":" + place.uid)
+                        .collect(Collectors.joining("", NOWHERE, "")));
+    }
+
+    private List<Place> places(String messageId) {
+        return Stream.of(memo(messageId).orElse(NOWHERE).split(" "))
+                .skip(1)
+                .map(text -> text.split(":"))
+                .map(numbers -> new Place(Long.parseLong(numbers[0]), Long.parseLong(numbers[1])))
+                .filter(place -> metadata.of(place.mailboxId).isPresent()
+                        && store.message(place.mailboxId, place.uid)
+                                .filter(row -> row.expungedModSeq() == 0)
+                                .isPresent())
+                .toList();
+    }
+
+    private String age(Duration ago) {
+        return AGE + HexFormat.of().toHexDigits(clock.instant().minus(ago).getEpochSecond());
+    }
+
+    private Optional<String> memo(String key) {
+        String text = unwritten.containsKey(key)
+                ? unwritten.get(key)
+                : store.memos(TABLE, key, key, 1).get(key);
+        return Optional.ofNullable(text).filter(kept -> !kept.isEmpty());
+    }
+
+    /// Readers go on finding articles when the disk is full; no more come then.
+    private void writeIfPossible() {
+        try {
+            write();
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.FULL) {
+                throw e;
+            }
+        }
+    }
+
+    private void write() {
+        if (!store.enter().equals(epoch)) {
+            throw new StoreException(StoreException.Kind.NOT_OPEN, "the owner has changed");
+        }
+        // In the order of their keys, so how far a folder was read comes last.
+        while (!unwritten.isEmpty()) {
+            SortedMap<String, String> some = new TreeMap<>();
+            unwritten.entrySet().stream()
+                    .limit(4 * BATCH_MAX)
+                    .forEach(memo -> some.put(memo.getKey(), memo.getValue()));
+            Action.Done _ = store.execute(CommandId.NONE, new Action.Remember(TABLE, some), DEADLINE);
+            unwritten.keySet().removeAll(some.keySet());
+        }
+    }
+
+    private void unfollow() {
+        followed.values().forEach(folder -> folder.watch.close());
+        followed.clear();
+    }
+
+    /// Drops what it has in memory. The next question reads it again.
+    synchronized void forget() {
+        unfollow();
+        unwritten.clear();
+        metadata = null;
+    }
+}

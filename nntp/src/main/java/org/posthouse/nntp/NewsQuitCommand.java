@@ -1,0 +1,12 @@
+package org.posthouse.nntp;
+
+/// QUIT (RFC 3977 section 5.4).
+final class NewsQuitCommand {
+    private NewsQuitCommand() {}
+
+    static void run(NewsSession session, NewsArguments in) {
+        in.end();
+        session.out().line("205 Bye");
+        session.end();
+    }
+}

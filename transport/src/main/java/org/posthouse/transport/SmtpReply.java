@@ -1,0 +1,62 @@
+package org.posthouse.transport;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.posthouse.smtp.Answer;
+
+/// What another server said to a command (RFC 5321 section 4.2), and what that means for a message.
+///
+/// @param code 200 to 599
+/// @param lines without the code, at least one
+record SmtpReply(int code, List<String> lines) {
+    private static final Pattern ENHANCED = Pattern.compile("([245]\\.\\d{1,3}\\.\\d{1,3})(?: +|$)");
+    private static final int TEXT_CHARS_MAX = 800;
+    private static final int CLOSING = 421;
+    private static final int NO_ROOM = 452;
+    private static final int TOO_MUCH = 552;
+
+    boolean positive() {
+        return code < 400;
+    }
+
+    /// Whether the server ends the conversation.
+    boolean closing() {
+        return code == CLOSING;
+    }
+
+    /// This, unless it is the last thing that the server says.
+    SmtpReply open() throws SmtpConversation.RefusedException {
+        if (closing()) {
+            throw new SmtpConversation.RefusedException(answer());
+        }
+        return this;
+    }
+
+    /// As it is told to senders and operators: one line, with an enhanced code in any case (RFC 3463).
+    Answer answer() {
+        StringBuilder text = new StringBuilder();
+        String enhanced = "";
+        for (String line : lines) {
+            Matcher matcher = ENHANCED.matcher(line);
+            boolean found = matcher.lookingAt();
+            if (found && enhanced.isEmpty() && matcher.group(1).charAt(0) - '0' == code / 100) {
+                enhanced = matcher.group(1);
+            }
+            text.append(text.isEmpty() ? "" : " ").append(found ? line.substring(matcher.end()) : line.strip());
+        }
+        String told = text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "..." : text.toString();
+        return new Answer(code, enhanced.isEmpty() ? code / 100 + ".0.0" : enhanced, told);
+    }
+
+    /// Whether a recipient was refused only because others were taken before: then it is for another turn, at
+    /// once. RFC 5321 section 4.5.3.1.10 wants 452 for that and knows 552, which others say of a full mailbox.
+    /// Large providers say 452 4.5.3 when recipients are in several of their regions.
+    static boolean tooMany(Answer toRecipient) {
+        boolean saysSo = toRecipient.enhanced().equals("5.5.3")
+                || toRecipient.text().toLowerCase(Locale.ROOT).contains("too many");
+        return (toRecipient.code() == NO_ROOM && !toRecipient.enhanced().startsWith("4.2."))
+                || (toRecipient.code() == TOO_MUCH && saysSo);
+    }
+}
