@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,6 +65,7 @@ class TidyTest {
         }
         findings.addAll(longFunctions(sources));
         findings.addAll(packagesWithoutInfo(sources));
+        findings.addAll(sharedNames(sources));
         assertThat(findings).isEmpty();
     }
 
@@ -83,6 +86,8 @@ class TidyTest {
                 .contains("do it, or file an issue")
                 .contains("characters")
                 .contains("lines in the file");
+        assertThat(sharedNames(List.of(source, test, folder.resolve("other/src/main/Untidy.java"))))
+                .containsExactly("Untidy.java is in several modules; one keeps the name");
     }
 
     private static String where(Path source) {
@@ -147,6 +152,17 @@ class TidyTest {
             }
         }
         return findings;
+    }
+
+    /// A name in a log line or a search leads to one file.
+    private static List<String> sharedNames(List<Path> sources) {
+        Set<String> seen = new HashSet<>();
+        return sources.stream()
+                .filter(source -> where(source).contains("src/main"))
+                .map(source -> source.getFileName().toString())
+                .filter(name -> !name.equals("package-info.java") && !seen.add(name))
+                .map(name -> name + " is in several modules; one keeps the name")
+                .toList();
     }
 
     private static List<String> packagesWithoutInfo(List<Path> sources) {
