@@ -23,8 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Jobs over links, both sides. A call asks whether the node reaches a location. A stream carries a [BackupRequest],
-// then
-/// progress, then the [BackupResult]; the job goes on if the stream breaks.
+/// then progress, then the [BackupResult]; the job goes on if the stream breaks.
 public final class BackupService implements LinkService {
     private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
     private static final Opening OPENING = new Opening("backup", Collections.emptySortedMap());

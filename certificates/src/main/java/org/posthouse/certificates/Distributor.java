@@ -19,8 +19,7 @@ import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
 
 /// Brings the certificate and the answers to HTTP-01 to the front ends ([CertificateReceiver]), and the certificate to
-// this
-/// node's own ports. Every node does, so a front end needs a link to any one.
+/// this node's own ports. Every node does, so a front end needs a link to any one.
 public final class Distributor {
     private static final Duration CALL_DEADLINE = Duration.ofSeconds(5);
 

@@ -9,7 +9,7 @@ public sealed interface ScanCommand extends Command.Family {
     int RULES_MAX = 100;
 
     /// @param before the rule that is to follow it; without one it is the last, or keeps the place of the one it
-    // replaces
+    ///     replaces
     record AddScanRule(ScanRule rule, Optional<String> before, boolean replace) implements ScanCommand {}
 
     record RemoveScanRule(String name) implements ScanCommand {}

@@ -8,8 +8,7 @@ import org.posthouse.link.SessionUpdate;
 import org.posthouse.session.ResumableSession;
 
 /// Responses on their way through a front end, each with what it changes of IMAP's part of the token: [SessionPosition]
-// and
-/// [SessionState]. Guarded by the session's lock.
+/// and [SessionState]. Guarded by the session's lock.
 final class ResumableOutlet implements Outlet {
     private static final int HELD_BYTES_MAX = 4 << 20;
     private static final byte[] NOTHING = new byte[0];

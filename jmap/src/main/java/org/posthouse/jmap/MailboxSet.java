@@ -23,8 +23,7 @@ import org.posthouse.mailstore.StoreException;
 /// `Mailbox/set` (RFC 8621 section 2.5). Of a public folder, a user sets only `isSubscribed` and `sortOrder`.
 ///
 /// Each creation and each destruction is one of the call's [NumberedActions], and is checked inside that step: a repeat
-// must
-/// not refuse what its first attempt has done. An update needs none, since it says how things shall be.
+/// must not refuse what its first attempt has done. An update needs none, since it says how things shall be.
 final class MailboxSet extends MailMethod {
     private static final List<String> SETTABLE = List.of("name", "parentId", "role", "sortOrder", "isSubscribed");
     private static final List<String> ROLES = List.of("archive", "drafts", "junk", "sent", "trash");

@@ -14,8 +14,7 @@ import java.util.TreeMap;
 
 /// What an owner sends a front end of one client's session (docs/design/sessions.md): whole response lines, or a piece
 /// of a long one, together with the change that they make to the session's token. On the stream an update is its kind
-// (1
-/// byte), the lengths of the token's change and of the bytes (4 each), the change, the bytes.
+/// (1 byte), the lengths of the token's change and of the bytes (4 each), the change, the bytes.
 ///
 /// @param consumed how many bytes of what the client has said in this session are answered for good
 /// @param answered the number of the last command that is answered

@@ -31,8 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Ratis' state machine on one side, a [ReplicatedState] on the other. One object for each start of the group's Ratis
-// server;
-/// the replica outlives a restart of it.
+/// server; the replica outlives a restart of it.
 ///
 /// What Ratis leaves to us:
 /// - After a start it delivers again from the snapshot's index: entries that the replica has applied are skipped.

@@ -1,9 +1,8 @@
 /// Hosts Raft groups: the one place that imports Apache Ratis (3.3.0).
 ///
 /// A group's replicated state is a [ReplicatedState] that somebody else writes; this module brings every entry of the
-// group's
-/// log to it, in order, once, on every member, and answers whoever proposed the entry. [RatisHost] is the process' side
-/// of that for all its groups.
+/// group's log to it, in order, once, on every member, and answers whoever proposed the entry. [RatisHost] is the
+/// process' side of that for all its groups.
 ///
 /// ## Files to read first
 /// 1. [ReplicationHost], [GroupMember], [ReplicatedState]: what the rest of Posthouse sees.
@@ -11,8 +10,7 @@
 /// 3. [GroupMachine]: what happens to an entry, and what Ratis leaves to us.
 /// 4. [SharedRpc]: one port for all groups. [Proposer]: the way in. [Membership]: who is in.
 /// 5. [SnapshotKeeper], [Snapshots], [SnapshotFetch]: snapshots. [LogInspector], [RaftMeta]: damage. [LeaderWatchdog]:
-// a
-/// leader that hangs. [Recovery]: one member goes on alone. [WitnessKeeper]: a member without state.
+/// a leader that hangs. [Recovery]: one member goes on alone. [WitnessKeeper]: a member without state.
 ///
 /// ## On disk
 /// ```

@@ -16,8 +16,7 @@ public interface Conversation {
     void answer(Login.Attempt attempt, Login.Outcome outcome) throws IOException;
 
     /// Brings a session that another owner had to where it stood, and has it [taken over][ResumableSession#takeOver];
-    // or tells
-    /// the client why not.
+    /// or tells the client why not.
     ///
     /// @return whether it goes on
     boolean resume(SessionToken from) throws IOException;

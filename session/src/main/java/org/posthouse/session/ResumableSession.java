@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /// The owner's end of a session that a front end keeps for its client (docs/design/sessions.md). What the client is
 /// told goes out in updates, each with the change that it makes to the session's token; from the token, and from what
-// the
-/// client has said since, another owner goes on. A command that changes mail carries the session's id and its own
+/// the client has said since, another owner goes on. A command that changes mail carries the session's id and its own
 /// number, so that a repeat is answered from the record. Guarded by the session's lock, but for what the client says.
 public final class ResumableSession {
     private static final int ANSWERS_UNDER_WAY_MAX = 15; // with the next one as many as the store keeps

@@ -25,8 +25,7 @@ import org.posthouse.login.Sasl.Credentials;
 
 /// A session without a network: a client that says its commands in advance, and the front end that keeps its session.
 /// Its owner can be lost after any update, and another one, or the same, goes on. For tests of that, and for a process
-// to
-/// do it once before clients wait for it. Used by one thread.
+/// to do it once before clients wait for it. Used by one thread.
 public final class ScriptedSession {
     private static final InetSocketAddress CLIENT = new InetSocketAddress("192.0.2.7", 99); // RFC 5737
     private static final String TAG = "log-in";

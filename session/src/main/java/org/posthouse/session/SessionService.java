@@ -22,9 +22,8 @@ import org.posthouse.login.Secret;
 /// The owner's side of clients that come through a front end, and what the front end says to it. A stream
 /// carries one client: towards the owner what the client says, in pieces ([ClientInput]), and back what it is told, in
 /// updates ([SessionUpdate]). Its opening holds what the client logged in with; the first update is the answer to that
-// (behind a
-/// line `+ SIGNATURE` if the client proved itself by SCRAM), the second the session's ticket. Or its opening holds a
-/// ticket, and the first piece the token of a session that goes on.
+/// (behind a line `+ SIGNATURE` if the client proved itself by SCRAM), the second the session's ticket. Or its opening
+/// holds a ticket, and the first piece the token of a session that goes on.
 public final class SessionService implements LinkService {
     /// Begins the line before the answer that carries a signature.
     public static final String SIGNATURE = "+ ";

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// and the same bytes, to whoever owns the virtual server then; so it is delivered once (P2). Only an owner's answer
 /// makes a 250 (P1). A client waits 10 s for an owner at RCPT, and 5 min behind its final dot. Owners are told which
 /// answers were written to clients ([ReplyConfirmations]), so that they know what clients repeat after a front end's
-// end.
+/// end.
 public final class RemoteReception extends DirectoryReception implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReception.class);
     private static final Duration REPORT_WITHIN = Duration.ofSeconds(2);

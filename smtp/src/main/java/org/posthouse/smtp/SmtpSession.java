@@ -26,7 +26,7 @@ final class SmtpSession {
     private static final Logger LOG = LoggerFactory.getLogger(SmtpSession.class);
     private static final int OUTPUT_BYTES = 4 << 10;
     /// Longer than most ways to a client and back, shorter than an answer takes to be reported as heard
-    // ([ReplyConfirmations]).
+    /// ([ReplyConfirmations]).
     private static final Duration HANG_UP_PAUSE = Duration.ofMillis(200);
 
     private final SmtpRole role;
