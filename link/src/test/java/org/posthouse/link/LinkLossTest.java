@@ -257,7 +257,7 @@ class LinkLossTest {
     @Test
     void noCertificateIsRefused() throws Exception {
         SSLContext nobody = SSLContext.getInstance("TLSv1.3");
-        nobody.init(null, TrustingAnybody.MANAGERS, null);
+        nobody.init(null, TrustingAnybody.managers(), null);
         assertRefused(nobody, new byte[0]);
         assertThat(pair.server.links()).isEmpty();
     }

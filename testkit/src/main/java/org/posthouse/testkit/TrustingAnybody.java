@@ -11,11 +11,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /// For clients in tests that want to see what a server does to strangers.
 public final class TrustingAnybody extends X509ExtendedTrustManager {
-    public static final TrustManager[] MANAGERS = {new TrustingAnybody()};
+    public static TrustManager[] managers() {
+        return new TrustManager[] {new TrustingAnybody()};
+    }
 
     public static SSLSocketFactory sockets() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, MANAGERS, null);
+        context.init(null, managers(), null);
         return context.getSocketFactory();
     }
 
