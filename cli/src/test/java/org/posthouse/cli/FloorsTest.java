@@ -8,29 +8,24 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// Holds the order of the floors (ARCHITECTURE.md): imports go downward only, the pure modules touch nothing
 /// outside, and each library is opened in the modules that own it. There is no list of exceptions.
 public class FloorsTest {
-    /// Lowest first. Modules on one floor do not import each other.
-    private static final List<List<String>> FLOORS = List.of(
-            List.of("cluster", "mail", "wire"),
-            List.of("support", "replication", "link", "login", "dns"),
-            List.of("mailstore", "directory", "fulltext", "mailauth", "certificates", "scan", "monitoring", "sieve"),
-            List.of("session", "folders", "quarantine", "backup", "resources"),
-            List.of("imap", "pop3", "smtp", "nntp", "managesieve"),
-            List.of("transport", "frontend", "agent", "migration", "jmap"),
-            List.of("admin"),
-            List.of("console", "webmail"),
-            List.of("app"),
-            List.of("cli"));
+    private static final Path ROOT = Path.of(System.getProperty("posthouse.root"));
 
-    private static final List<String> PURE = List.of("cluster", "mail", "support");
+    /// The table "Floors", by module. Modules on one floor do not import each other.
+    private static final Map<String, Row> ROWS = rows();
 
     private static final Pattern IMPURE_TYPES = Pattern.compile("java\\.io\\.(File|RandomAccess|Print|Console).*"
             + "|java\\.nio\\.(file|channels)\\..*"
@@ -86,6 +81,40 @@ public class FloorsTest {
             Map.entry("org.xbill", List.of("dns")),
             Map.entry("picocli", List.of("cli")));
 
+    /// @param floor -1 for what only tests
+    private record Row(int floor, boolean pure) {}
+
+    private static Map<String, Row> rows() {
+        Map<String, Row> rows = new TreeMap<>();
+        Pattern row = Pattern.compile("(?m)^\\| (\\d+|test) \\| (.+?) \\| (.+) \\|$");
+        row.matcher(read("ARCHITECTURE.md")).results().forEach(cells -> {
+            int floor = cells.group(1).equals("test") ? -1 : Integer.parseInt(cells.group(1));
+            for (String module : cells.group(2).replace("`", "").split(", ")) {
+                rows.put(module, new Row(floor, cells.group(3).endsWith("; pure")));
+            }
+        });
+        return rows;
+    }
+
+    private static String read(String file) {
+        try {
+            return Files.readString(ROOT.resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void theTableNamesEveryModule() {
+        assertThat(Pattern.compile("<module>(.+)</module>")
+                        .matcher(read("pom.xml"))
+                        .results()
+                        .map(found -> found.group(1)))
+                .containsExactlyInAnyOrderElementsOf(ROWS.keySet());
+        assertThat(ROWS.keySet().stream().filter(module -> ROWS.get(module).pure()))
+                .contains("cluster", "mail", "support");
+    }
+
     @Test
     void everyModuleKeepsItsFloor() {
         JavaClasses product = new ClassFileImporter()
@@ -113,7 +142,7 @@ public class FloorsTest {
             if (floor(module) >= 0) {
                 checkDependencies(type, module, found);
             }
-            if (PURE.contains(module)) {
+            if (ROWS.containsKey(module) && ROWS.get(module).pure()) {
                 checkPurity(type, found);
             }
         }
@@ -160,11 +189,6 @@ public class FloorsTest {
     }
 
     private static int floor(String module) {
-        for (int floor = 0; floor < FLOORS.size(); floor++) {
-            if (FLOORS.get(floor).contains(module)) {
-                return floor;
-            }
-        }
-        return -1;
+        return ROWS.containsKey(module) ? ROWS.get(module).floor() : -1;
     }
 }
