@@ -35,6 +35,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.UserData;
 import org.posthouse.replication.LocalLog;
 
 /// What services see of users' mail while addresses change hands.
@@ -50,13 +51,14 @@ class StoreNamesTest {
     private volatile DirectoryImage image = DirectoryImage.EMPTY;
     private volatile DirectoryImage newest; // null for what this node has
     private StorageGroup group;
+    private StoreService service;
     private LocalStore store;
     private int deliveries;
 
     @BeforeEach
     void open() {
         group = new StorageGroup(folder, memory, StoreSettings.defaults(), new Gate("n1.1"));
-        StoreService service = StoreService.openAlone(group, new LocalLog(group));
+        service = StoreService.openAlone(group, new LocalLog(group));
         store = new LocalStore("vs1", new StoreNames(() -> image, this::newest));
         store.behind(service);
         image = with(image, ANN, ANN);
@@ -99,7 +101,7 @@ class StoreNamesTest {
     }
 
     private long messages(String user) {
-        return store.usage(user).messages();
+        return store.users().usage(user).messages();
     }
 
     private Mailbox inbox(String user) {
@@ -127,6 +129,18 @@ class StoreNamesTest {
     }
 
     @Test
+    void aPartThatIsHeldFollowsTheReplicaAndTheUser() {
+        UserData held = store.users();
+        deliver(BOB);
+        store.behind(null);
+        assertThatThrownBy(() -> held.usage(BOB)).hasMessageContaining("no replica of vs1");
+        store.behind(service);
+        assertThat(held.usage(BOB).messages()).isEqualTo(1);
+        image = with(without(image, BOB), BOB, BOB + "#5");
+        assertThat(held.usage(BOB).messages()).isZero();
+    }
+
+    @Test
     void somebodyNewHasNeitherTheMailNorTheRightsOfBefore() {
         deliver(BOB);
         long anns = inbox(ANN).id();
@@ -143,7 +157,7 @@ class StoreNamesTest {
         assertThat(messages(BOB)).isEqualTo(1);
         assertThat(inbox(BOB).user()).isEqualTo(BOB);
         assertThat(store.grantedTo(BOB)).isEmpty();
-        assertThat(store.annotations(anns, BOB)).isEmpty();
+        assertThat(store.metadata().annotations(anns, BOB)).isEmpty();
         assertThat(inbox(ANN).acl().of(BOB, ANN)).isEqualTo(Rights.NONE);
         assertThat(inbox(ANN).acl().entries()).containsOnlyKeys(BOB + "#0", "-" + BOB + "#0");
         run(new Action.SetAcl(anns, BOB + "#0", Action.Change.REPLACE, Rights.NONE));

@@ -34,9 +34,9 @@ final class QueueSurvey {
         long held = 0;
         long late = 0;
         long oldest = 0;
-        for (List<Queued> page = store.queued(0, PAGE);
+        for (List<Queued> page = store.deliveries().queued(0, PAGE);
                 !page.isEmpty() && messages < MESSAGES_MAX;
-                page = store.queued(page.getLast().number(), PAGE)) {
+                page = store.deliveries().queued(page.getLast().number(), PAGE)) {
             for (Queued message : page) {
                 long age = message.notes().held() ? 0 : now - message.enteredMillis();
                 messages++;

@@ -130,21 +130,21 @@ final class OneNode implements BackupHost, AutoCloseable {
     }
 
     String text(long bodyId) {
-        try (MailStore.Body body = store.body(bodyId)) {
+        try (MailStore.Body body = store.bodies().open(bodyId)) {
             byte[] bytes = new byte[(int) body.length()];
             return new String(bytes, 0, body.read(0, bytes, 0, bytes.length), UTF_8);
         }
     }
 
     private List<Annotation> metadata(Mailbox mailbox, String user) {
-        return store.annotations(mailbox.id(), user).stream()
+        return store.metadata().annotations(mailbox.id(), user).stream()
                 .filter(each -> !each.entry().equals(Annotation.FIRST_ID))
                 .toList();
     }
 
     /// By which JMAP clients know it.
     private String firstId(Mailbox mailbox) {
-        return store.annotations(mailbox.id(), mailbox.user()).stream()
+        return store.metadata().annotations(mailbox.id(), mailbox.user()).stream()
                 .filter(each -> each.entry().equals(Annotation.FIRST_ID))
                 .map(Annotation::value)
                 .findFirst()
@@ -154,9 +154,9 @@ final class OneNode implements BackupHost, AutoCloseable {
     /// All that a client can learn of a user's mail, but for IMAP's ids.
     List<Object> seen(String user) {
         List<Object> all = new ArrayList<>(List.of(
-                store.subscriptions(user),
-                store.annotations(0, user),
-                store.usage(user),
+                store.users().subscriptions(user),
+                store.metadata().annotations(0, user),
+                store.users().usage(user),
                 store.grantedTo(user).size()));
         for (Mailbox each : store.mailboxes(user)) {
             all.add(List.of(

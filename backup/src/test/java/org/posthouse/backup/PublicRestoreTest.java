@@ -36,7 +36,7 @@ class PublicRestoreTest extends WithBackup {
                 ANN,
                 new Action.StoreFlags(
                         id, UidSet.of(2), Action.Change.ADD, Flags.of(Flags.SEEN), OptionalLong.empty())));
-        node.execute(new Action.Remember(node.store().memoTable(ANN), new TreeMap<>(Map.of("vacation", "away"))));
+        node.execute(new Action.Remember(node.store().memos().tableOf(ANN), new TreeMap<>(Map.of("vacation", "away"))));
         backUp();
         node.append(PUBLIC, "News", "after the backup");
     }
@@ -52,11 +52,11 @@ class PublicRestoreTest extends WithBackup {
                 other.run(named(new BackupRequest.RestoreCluster(NEWEST, false)));
                 long id = other.id(PUBLIC, "News");
                 assertThat(other.texts(PUBLIC, "News")).containsExactly("1 first", "2 second");
-                assertThat(other.store().annotations(id, ANN)).isEqualTo(SETTINGS);
+                assertThat(other.store().metadata().annotations(id, ANN)).isEqualTo(SETTINGS);
                 assertThat(other.store().mailbox(id).orElseThrow().acl().entries())
                         .containsOnlyKeys("group:all@example.org");
-                assertThat(other.store().marks(id, ANN).seen()).isEqualTo(UidSet.of(2));
-                assertThat(other.store().marks(id, BOB).seen()).isEqualTo(UidSet.EMPTY);
+                assertThat(other.store().metadata().marks(id, ANN).seen()).isEqualTo(UidSet.of(2));
+                assertThat(other.store().metadata().marks(id, BOB).seen()).isEqualTo(UidSet.EMPTY);
                 assertThat(uidNext(other)).isGreaterThan(given);
                 other.append(PUBLIC, "News", "lost again");
                 given = uidNext(other);
@@ -73,14 +73,15 @@ class PublicRestoreTest extends WithBackup {
         node.execute(new Action.Rename(PUBLIC, "News", "Renamed"));
         node.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, "public:vs1", "", "News"));
         assertThat(node.store().mailboxes(PUBLIC))
-                .extracting(each -> node.store().annotations(each.id(), ANN))
+                .extracting(each -> node.store().metadata().annotations(each.id(), ANN))
                 .containsExactly(SETTINGS.subList(0, 1), SETTINGS, List.of(), List.of());
 
-        node.execute(new Action.Remember(node.store().memoTable(ANN), new TreeMap<>(Map.of("vacation", ""))));
+        node.execute(new Action.Remember(node.store().memos().tableOf(ANN), new TreeMap<>(Map.of("vacation", ""))));
         assertThatThrownBy(() -> node.run(
                         new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, ANN, "public:vs1", "")))
                 .hasMessageContaining("only public folders");
         restoreFolder("", BackupRequest.Place.IN_PLACE);
-        assertThat(node.store().memos(node.store().memoTable(ANN), "", "", 9)).containsEntry("vacation", "away");
+        assertThat(node.store().memos().read(node.store().memos().tableOf(ANN), "", "", 9))
+                .containsEntry("vacation", "away");
     }
 }

@@ -48,8 +48,8 @@ class RestoreTest extends WithBackup {
                     .isGreaterThan(1000);
             assertThat(other.store().status(other.id(ANN, "Imported")).uidValidity())
                     .isGreaterThan(4_000_000_000L);
-            assertThat(other.store().memos("quarantine", "", "", 9)).containsOnlyKeys("held/1");
-            assertThat(other.store().queued(0, 9)).singleElement().satisfies(queued -> {
+            assertThat(other.store().memos().read("quarantine", "", "", 9)).containsOnlyKeys("held/1");
+            assertThat(other.store().deliveries().queued(0, 9)).singleElement().satisfies(queued -> {
                 assertThat(queued.notes().held()).isTrue();
                 assertThat(queued.attributes().all()).containsKey(Attributes.REQUIRE_TLS);
                 assertThat(other.text(queued.bodyId())).isEqualTo("for all");
@@ -70,7 +70,7 @@ class RestoreTest extends WithBackup {
             assertThatThrownBy(this::backUp).hasMessageContaining("another cluster");
             other.run(new BackupRequest.RestoreServer(NEWEST, BackupRequest.Place.IN_PLACE, "sales"));
             assertThat(other.seen(ANN)).isEqualTo(node.seen(ANN));
-            assertThat(other.store().queued(0, 9)).hasSize(1);
+            assertThat(other.store().deliveries().queued(0, 9)).hasSize(1);
         }
     }
 
@@ -170,7 +170,7 @@ class RestoreTest extends WithBackup {
         assertThat(node.texts(ANN, "INBOX")).containsExactly("1 lost", "2 kept", "4 newer");
         assertThat(node.rows(ANN, "INBOX").getLast().flags().keywords()).containsExactly("$Work");
         assertThat(node.store().status(node.id(ANN, "INBOX")).uidValidity()).isGreaterThan(validity);
-        assertThat(node.store().usage(ANN).messages()).isEqualTo(3);
+        assertThat(node.store().users().usage(ANN).messages()).isEqualTo(3);
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class FolderChanges {
     /// @throws StoreException `HAS_CHILDREN` if there are others below it
     public void remove(PublicFolder folder) {
         List<String> names = new ArrayList<>();
-        store.publicMetadata().below(folder.name()).forEach(below -> names.add(below.name()));
+        store.metadata().ofPublicFolders().below(folder.name()).forEach(below -> names.add(below.name()));
         if (!List.of(folder.heldName()).containsAll(names)) {
             throw new StoreException(Kind.HAS_CHILDREN, folder.name() + " has folders below it; remove those first");
         }

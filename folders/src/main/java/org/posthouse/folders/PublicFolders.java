@@ -44,12 +44,12 @@ public final class PublicFolders {
 
     /// Whether there is any.
     public boolean exist() {
-        return !store.publicMetadata().isEmpty();
+        return !store.metadata().ofPublicFolders().isEmpty();
     }
 
     /// All of them, by name, including those for held messages.
     public List<PublicFolder> all() {
-        PublicMetadata metadata = store.publicMetadata();
+        PublicMetadata metadata = store.metadata().ofPublicFolders();
         List<PublicFolder> all = new ArrayList<>();
         for (Mailbox mailbox : store.mailboxes(Mailbox.PUBLIC)) {
             metadata.of(mailbox.id()).ifPresent(entries -> all.add(folder(mailbox, entries)));
@@ -68,22 +68,26 @@ public final class PublicFolders {
     public Optional<PublicFolder> byId(long id) {
         return store instanceof ReaderStore reader && reader.knownAsPersonal(id)
                 ? Optional.empty()
-                : store.publicMetadata().of(id).flatMap(this::folder);
+                : store.metadata().ofPublicFolders().of(id).flatMap(this::folder);
     }
 
     /// The one of this name, without `Public/`.
     public Optional<PublicFolder> byName(String name) {
-        return store.publicMetadata().named(name).flatMap(this::folder);
+        return store.metadata().ofPublicFolders().named(name).flatMap(this::folder);
     }
 
     /// The one that is this newsgroup.
     public Optional<PublicFolder> byNewsgroup(String newsgroup) {
-        return store.publicMetadata().with(PublicMetadata.NEWSGROUP, newsgroup).flatMap(this::folder);
+        return store.metadata()
+                .ofPublicFolders()
+                .with(PublicMetadata.NEWSGROUP, newsgroup)
+                .flatMap(this::folder);
     }
 
     /// The one that has this canonical address.
     public Optional<PublicFolder> byAddress(String address) {
-        return store.publicMetadata()
+        return store.metadata()
+                .ofPublicFolders()
                 .with(PublicMetadata.ADDRESS + address, FolderSettings.YES)
                 .flatMap(this::folder);
     }
@@ -194,7 +198,7 @@ public final class PublicFolders {
 
     /// The quotas that a folder counts against, the nearest first.
     public List<Quota> quotas(String name) {
-        PublicMetadata metadata = store.publicMetadata();
+        PublicMetadata metadata = store.metadata().ofPublicFolders();
         List<Quota> quotas = new ArrayList<>();
         for (int end = name.length(); end > 0; end = name.lastIndexOf('/', end - 1)) {
             metadata.named(name.substring(0, end)).ifPresent(root -> {

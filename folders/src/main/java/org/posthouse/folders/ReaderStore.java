@@ -45,11 +45,11 @@ final class ReaderStore extends ForwardingStore {
 
     private boolean isPublic(long mailboxId) {
         return !knownAsPersonal(mailboxId)
-                && store.publicMetadata().of(mailboxId).isPresent();
+                && store.metadata().ofPublicFolders().of(mailboxId).isPresent();
     }
 
     private ReadMarks marksIn(long mailboxId) {
-        return isPublic(mailboxId) ? store.marks(mailboxId, reader) : ReadMarks.NONE;
+        return isPublic(mailboxId) ? store.metadata().marks(mailboxId, reader) : ReadMarks.NONE;
     }
 
     @Override
@@ -102,7 +102,7 @@ final class ReaderStore extends ForwardingStore {
     private ReaderView marked(long folder) {
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             MailboxView common = store.view(folder);
-            ReadMarks marks = store.marks(folder, reader);
+            ReadMarks marks = store.metadata().marks(folder, reader);
             if (marks.highestModSeq() <= common.highestModSeq()) {
                 return new ReaderView(common, marks);
             }

@@ -43,7 +43,7 @@ public record Reminders(MailStore store, Supplier<List<String>> users, Writer wr
     }
 
     private void send(PublicFolders folders, PublicFolder folder, PublicFolder held, Instant now) {
-        String told = store.annotations(held.id(), Mailbox.PUBLIC).stream()
+        String told = store.metadata().annotations(held.id(), Mailbox.PUBLIC).stream()
                 .filter(each -> each.entry().equals(TOLD))
                 .map(Annotation::value)
                 .findFirst()

@@ -140,7 +140,7 @@ class PublicFoldersTest extends WithFolders {
     }
 
     private void undelete(String folder) {
-        DeletedRow row = store.deleted(Mailbox.PUBLIC, Long.MAX_VALUE, 0, 99).stream()
+        DeletedRow row = store.users().deleted(Mailbox.PUBLIC, Long.MAX_VALUE, 0, 99).stream()
                 .filter(each -> each.folder().equals(folder))
                 .findFirst()
                 .orElseThrow();

@@ -140,7 +140,7 @@ final class EsearchCommand implements ImapCommand {
                             mailboxes.put(mailbox.id(), session.mailboxes().name(mailbox.user(), mailbox.name())));
         }
         if (!sources.filters.isEmpty()) {
-            Set<String> subscribed = new HashSet<>(session.store().subscriptions(session.user()));
+            Set<String> subscribed = new HashSet<>(session.store().users().subscriptions(session.user()));
             for (Visible visible : session.mailboxes().all()) {
                 boolean covered = sources.filters.stream()
                         .anyMatch(filter ->

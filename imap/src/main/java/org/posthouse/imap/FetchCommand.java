@@ -197,8 +197,9 @@ final class FetchCommand implements ImapCommand {
                 List<MessageRow> rows = session.store().messages(selected.mailboxId(), uids);
                 SummaryReader summaries =
                         plan.summarized() ? new SummaryReader(session.store(), rows, plan.needsStructure()) : null;
-                LongFunction<MailStore.Body> bodies =
-                        plan.opensAll() ? session.store().bodies(SummaryReader.bodyIds(rows)) : session.store()::body;
+                LongFunction<MailStore.Body> bodies = plan.opensAll()
+                        ? session.store().bodies().opener(SummaryReader.bodyIds(rows))
+                        : session.store().bodies()::open;
                 int next = 0;
                 for (long sequence = first; sequence <= chunkLast; sequence++) {
                     session.progress().letOthersRun();

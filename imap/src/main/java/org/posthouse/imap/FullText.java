@@ -247,14 +247,14 @@ public final class FullText implements AutoCloseable {
         long generation = store.enter().generation();
         damage = null;
         nudged = true;
-        try (MailStore.Watch _ = store.watch(this::applied);
+        try (MailStore.Watch _ = store.watches().all(this::applied);
                 TextIndex index = TextIndex.open(folder)) {
             index.verify(pace::worked);
             if (index.size() == 0) {
                 index.lineage(generation);
             }
             try {
-                follow(index, new TextKeeper(store, index, pace, COMMIT_EVERY), generation);
+                follow(index, new TextKeeper(store.bodies(), index, pace, COMMIT_EVERY), generation);
             } finally {
                 asked = null;
             }

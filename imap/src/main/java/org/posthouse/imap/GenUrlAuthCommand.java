@@ -68,7 +68,7 @@ final class GenUrlAuthCommand implements ImapCommand {
     }
 
     private static byte[] key(Session session, Mailbox mailbox) throws IOException {
-        Optional<byte[]> there = session.store().urlKey(mailbox.id(), session.user());
+        Optional<byte[]> there = session.store().users().urlKey(mailbox.id(), session.user());
         return there.isPresent()
                 ? there.get()
                 : session.execute(new Action.MakeUrlKey(mailbox.id(), session.user(), AccessKeys.newKey()))

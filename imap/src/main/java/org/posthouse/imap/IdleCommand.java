@@ -23,7 +23,7 @@ final class IdleCommand implements ImapCommand {
         session.askToGoOn("idling");
         MailStore.Watch watch = session.selected() == null
                 ? () -> {}
-                : session.store().watch(session.selected().mailboxId(), teller::wake);
+                : session.store().watches().mailbox(session.selected().mailboxId(), teller::wake);
         String line;
         try (watch) {
             teller.wake(); // for what happened before the watch stood

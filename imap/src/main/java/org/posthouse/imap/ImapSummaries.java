@@ -13,7 +13,7 @@ public final class ImapSummaries implements SummaryFormat {
 
     @Override
     public byte[] make(MailStore store, long bodyId) throws IOException {
-        try (OpenMessage message = new OpenMessage(store, bodyId)) {
+        try (OpenMessage message = new OpenMessage(store.bodies(), bodyId)) {
             return Summary.make(message, message.body().length() <= SummaryReader.SMALL_BYTES_MAX);
         }
     }

@@ -48,7 +48,7 @@ final class ListCommand implements ImapCommand {
             this.session = session;
             this.options = options;
             this.subscribed = options.returned().contains(Return.SUBSCRIBED)
-                    ? new HashSet<>(session.store().subscriptions(session.user()))
+                    ? new HashSet<>(session.store().users().subscriptions(session.user()))
                     : Set.of();
         }
 

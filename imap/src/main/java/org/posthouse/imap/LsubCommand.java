@@ -16,7 +16,7 @@ final class LsubCommand implements ImapCommand {
         in.expectEnd();
 
         Map<String, Boolean> shown = new LinkedHashMap<>(); // name, whether subscribed itself
-        for (String name : session.store().subscriptions(session.user())) {
+        for (String name : session.store().users().subscriptions(session.user())) {
             if (pattern.matches(name)) {
                 shown.put(name, true);
             } else if (pattern.showsLevels()) {

@@ -53,7 +53,7 @@ final class MetadataEntries {
 
     /// What there is of a mailbox' (0: the server's) metadata for a user.
     static List<Annotation> all(Session session, long mailboxId) {
-        List<Annotation> all = new ArrayList<>(session.store().annotations(mailboxId, session.user()));
+        List<Annotation> all = new ArrayList<>(session.store().metadata().annotations(mailboxId, session.user()));
         if (mailboxId == 0) {
             String domain = session.user().substring(session.user().lastIndexOf('@') + 1);
             all.add(new Annotation(ADMIN, "mailto:postmaster@" + domain)); // RFC 5321 section 4.5.1: it is there
@@ -72,7 +72,7 @@ final class MetadataEntries {
     /// What changes when a value does, by entry.
     static Map<String, UUID> fingerprints(Session session, long mailboxId) {
         Map<String, UUID> prints = new TreeMap<>();
-        for (Annotation each : session.store().annotations(mailboxId, session.user())) {
+        for (Annotation each : session.store().metadata().annotations(mailboxId, session.user())) {
             prints.put(each.entry(), fingerprint(each));
         }
         return prints;

@@ -132,16 +132,16 @@ final class Notifications {
 
     private void watch(NotifyFilter wanted) {
         MailStore store = session.store();
-        watches.add(store.watch(session.user(), teller::wake));
+        watches.add(store.watches().user(session.user(), teller::wake));
         if (wanted.coversOthers()) {
-            watches.add(store.watch(Acl.ANYONE, teller::wake));
-            watches.add(store.watch(Mailbox.PUBLIC, teller::wake));
+            watches.add(store.watches().user(Acl.ANYONE, teller::wake));
+            watches.add(store.watches().user(Mailbox.PUBLIC, teller::wake));
             if (session.mailboxes().administers()) { // who needs no entry in a list
-                watches.add(store.watch(Mailbox.SHARED, teller::wake));
+                watches.add(store.watches().user(Mailbox.SHARED, teller::wake));
             }
         }
         if (wanted.asksFor(Event.SERVER_METADATA_CHANGE)) {
-            watches.add(store.watch(0, teller::wake));
+            watches.add(store.watches().mailbox(0, teller::wake));
         }
     }
 
@@ -151,7 +151,7 @@ final class Notifications {
         Selected selected = session.selected();
         selectedWatch = teller == null || selected == null
                 ? () -> {}
-                : session.store().watch(selected.mailboxId(), teller::wake);
+                : session.store().watches().mailbox(selected.mailboxId(), teller::wake);
     }
 
     /// The session ends, or wants something else.
@@ -470,7 +470,7 @@ final class Notifications {
     }
 
     private Set<String> subscriptions() {
-        return new LinkedHashSet<>(session.store().subscriptions(session.user()));
+        return new LinkedHashSet<>(session.store().users().subscriptions(session.user()));
     }
 
     private boolean selected(long mailboxId) {

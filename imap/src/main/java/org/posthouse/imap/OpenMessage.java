@@ -8,6 +8,7 @@ import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimePart.Encoded;
 import org.posthouse.mail.MimeScanner;
+import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.wire.Computing;
 
@@ -32,11 +33,11 @@ final class OpenMessage implements AutoCloseable {
     private Encoded decodedFrom;
     private DecodedBytes decoded;
 
-    OpenMessage(MailStore store, long bodyId) {
-        this(store::body, bodyId);
+    OpenMessage(Bodies bodies, long bodyId) {
+        this(bodies::open, bodyId);
     }
 
-    /// @param bodies as [MailStore#bodies]
+    /// @param bodies as [Bodies#opener]
     OpenMessage(LongFunction<MailStore.Body> bodies, long bodyId) {
         this.bodies = bodies;
         this.bodyId = bodyId;

@@ -17,7 +17,7 @@ final class QuotaLines {
     static List<Root> ofOwner(Session session, String owner) {
         long bytesMax = session.settings().quota().applyAsLong(owner);
         return bytesMax > 0
-                ? List.of(new Root(owner, session.store().usage(owner).bytes(), bytesMax))
+                ? List.of(new Root(owner, session.store().users().usage(owner).bytes(), bytesMax))
                 : List.of();
     }
 

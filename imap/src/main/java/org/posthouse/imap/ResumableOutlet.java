@@ -37,7 +37,7 @@ final class ResumableOutlet implements Outlet {
         relayed.takeOver(() -> {
             if (from.plan().length > 0) {
                 state.requireSigned(planPurpose(), from.plan());
-                try (LongLine line = LongLine.of(from.plan(), session.store()::body)) {
+                try (LongLine line = LongLine.of(from.plan(), session.store().bodies()::open)) {
                     pieces(line, from.sent());
                 }
             }

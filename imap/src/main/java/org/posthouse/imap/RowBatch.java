@@ -63,7 +63,7 @@ final class RowBatch {
     /// What is kept of the header, which is all of the fields by which messages are sorted and threaded; none where the
     /// message cannot be read.
     Headers headers(MessageRow row) throws IOException {
-        try (OpenMessage message = new OpenMessage(session.store(), row.bodyId())) {
+        try (OpenMessage message = new OpenMessage(session.store().bodies(), row.bodyId())) {
             return headers(row, message);
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.CORRUPT && e.kind() != StoreException.Kind.GONE) {

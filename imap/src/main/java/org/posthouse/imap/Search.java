@@ -232,7 +232,7 @@ final class Search {
 
         OpenMessage open() {
             if (open == null) {
-                open = new OpenMessage(session.store(), row.bodyId());
+                open = new OpenMessage(session.store().bodies(), row.bodyId());
             }
             return open;
         }

@@ -45,7 +45,7 @@ final class SelectCommand implements ImapCommand {
             session.enable(Extension.CONDSTORE);
         }
         MailStore store = session.store();
-        long accessVersion = store.accessVersion();
+        long accessVersion = store.metadata().accessVersion();
         Visible visible = session.mailboxes().get(name, "NONEXISTENT", Rights.READ);
         Mailbox mailbox = visible.mailbox();
         boolean unchangeable = readOnly || !visible.rights().hasAny(CHANGING);
@@ -85,7 +85,7 @@ final class SelectCommand implements ImapCommand {
         } else {
             List<String> names =
                     new ArrayList<>(Mailboxes.settable(known, rights).names());
-            if (rights.has(Rights.WRITE) && session.store().takesKeywords(selected.mailboxId())) {
+            if (rights.has(Rights.WRITE) && session.store().metadata().takesKeywords(selected.mailboxId())) {
                 names.add("\\*");
             }
             out.text("(").text(String.join(" ", names)).text(")] Flags permitted");

@@ -263,7 +263,7 @@ final class Session extends ClientSession {
             return;
         }
         long bytesMax = sameOwner.isPresent() ? 0 : settings.quota().applyAsLong(to.user());
-        if (bytesMax > 0 && store().usage(to.user()).bytes() + moreBytes.getAsLong() > bytesMax) {
+        if (bytesMax > 0 && store().users().usage(to.user()).bytes() + moreBytes.getAsLong() > bytesMax) {
             throw overQuota(bytesMax);
         }
     }
@@ -331,7 +331,7 @@ final class Session extends ClientSession {
     ///
     /// @throws ImapException.Bye if it is not even to read it any more (docs/design/sessions.md)
     Rights rights() {
-        long version = store().accessVersion();
+        long version = store().metadata().accessVersion();
         if (version != rightsOf) {
             Mailbox mailbox = mailboxes()
                     .folders()

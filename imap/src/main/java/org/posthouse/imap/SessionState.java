@@ -135,7 +135,7 @@ final class SessionState {
         boolean readOnly = in.readBoolean();
         long firstRecent = in.readLong();
         MailStore store = session.store();
-        long accessVersion = store.accessVersion();
+        long accessVersion = store.metadata().accessVersion();
         Mailbox mailbox = store.mailbox(mailboxId).orElse(null);
         if (mailbox == null && done) {
             return; // it was deleted by the command under way

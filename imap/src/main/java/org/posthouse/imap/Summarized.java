@@ -32,7 +32,7 @@ public final class Summarized {
     /// Of some bodies, in their order. One lookup for all; a missing summary is made only when more than
     /// the header is needed, for the header alone is read sooner.
     public static List<Summarized> of(MailStore store, long... bodyIds) {
-        byte[][] kept = store.summaries(bodyIds);
+        byte[][] kept = store.summaries().get(bodyIds);
         List<Summarized> all = new ArrayList<>(bodyIds.length);
         for (int i = 0; i < bodyIds.length; i++) {
             all.add(new Summarized(store, bodyIds[i], Summary.of(kept[i])));
@@ -96,7 +96,7 @@ public final class Summarized {
             SortedMap<Long, byte[]> keep = new TreeMap<>();
             keep.put(bodyId, made);
             try {
-                store.keepSummaries(keep);
+                store.summaries().keep(keep);
             } catch (StoreException _) {
                 // It is made again the next time.
             }
@@ -109,7 +109,7 @@ public final class Summarized {
     }
 
     <T> T read(Reading<T> reading) throws IOException {
-        try (OpenMessage message = new OpenMessage(store, bodyId)) {
+        try (OpenMessage message = new OpenMessage(store.bodies(), bodyId)) {
             return reading.from(message);
         }
     }

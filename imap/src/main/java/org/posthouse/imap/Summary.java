@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.posthouse.mail.Headers;
-import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Summaries;
 
 /// What is kept of a message so that a client's usual FETCH opens no body: ENVELOPE, BODY and BODYSTRUCTURE as they go
 /// out, the header fields that clients ask for as they stand in the message, and the preview. A function of the body
-/// alone; [MailStore#keepSummaries] keeps it, 4 kB at most: what does not fit any more is left out and read from the
+/// alone; [Summaries#keep] keeps it, 4 kB at most: what does not fit any more is left out and read from the
 /// body each time. So is the structure where clients are told different ones, of a message/global.
 ///
 /// As bytes: a version, whether the body was looked at behind its header, then five parts ([#ENVELOPE] and so on),
@@ -266,7 +266,7 @@ final class Summary {
         if (whole) {
             parts[PREVIEW] = written(writer -> writer.preview(message));
         }
-        int room = MailStore.SUMMARY_BYTES_MAX - 2 - 2 * PARTS;
+        int room = Summaries.BYTES_MAX - 2 - 2 * PARTS;
         ByteArrayOutputStream summary = new ByteArrayOutputStream(1024);
         summary.write(VERSION);
         summary.write(whole ? 1 : 0);
@@ -296,11 +296,11 @@ final class Summary {
 
     private static byte[] fields(Headers headers) {
         ByteArrayOutputStream kept = new ByteArrayOutputStream(512);
-        for (int field = 0; field < headers.size() && kept.size() < MailStore.SUMMARY_BYTES_MAX; field++) {
+        for (int field = 0; field < headers.size() && kept.size() < Summaries.BYTES_MAX; field++) {
             Integer number = NUMBERS.get(headers.name(field).toLowerCase(Locale.ROOT));
             int length = headers.end(field) - headers.start(field);
             boolean ends = length > 0 && headers.block()[headers.end(field) - 1] == '\n';
-            if (number != null && length < MailStore.SUMMARY_BYTES_MAX) {
+            if (number != null && length < Summaries.BYTES_MAX) {
                 kept.write(number);
                 number(length + (ends ? 0 : 2), kept);
                 kept.write(headers.block(), headers.start(field), length);
@@ -312,7 +312,7 @@ final class Summary {
                 return null; // nothing of it can be told
             }
         }
-        return kept.size() < MailStore.SUMMARY_BYTES_MAX ? kept.toByteArray() : null;
+        return kept.size() < Summaries.BYTES_MAX ? kept.toByteArray() : null;
     }
 
     private static void number(int number, ByteArrayOutputStream into) {

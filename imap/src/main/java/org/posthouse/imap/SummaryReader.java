@@ -25,7 +25,7 @@ final class SummaryReader {
     SummaryReader(MailStore store, List<MessageRow> rows, boolean needsStructure) {
         this.store = store;
         this.needsStructure = needsStructure;
-        this.kept = store.summaries(bodyIds(rows));
+        this.kept = store.summaries().get(bodyIds(rows));
     }
 
     static long[] bodyIds(List<MessageRow> rows) {
@@ -58,7 +58,7 @@ final class SummaryReader {
     void done() {
         if (!made.isEmpty()) {
             try {
-                store.keepSummaries(made);
+                store.summaries().keep(made);
             } catch (StoreException e) {
                 LOG.debug("{} summaries are not kept: {}", made.size(), e.getMessage());
             }

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import org.posthouse.fulltext.TextIndex;
 import org.posthouse.fulltext.Tokens;
+import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.KeptBody;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +29,7 @@ final class TextKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(TextKeeper.class);
 
-    private final MailStore store;
+    private final Bodies bodies;
     private final TextIndex index;
     private final IndexPace pace;
     private final Duration commitEvery;
@@ -44,13 +44,13 @@ final class TextKeeper {
 
     /// @param index that nobody else writes to
     /// @param commitEvery how much time's work may be lost
-    TextKeeper(MailStore store, TextIndex index, IndexPace pace, Duration commitEvery) {
-        this(store, index, pace, commitEvery, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+    TextKeeper(Bodies bodies, TextIndex index, IndexPace pace, Duration commitEvery) {
+        this(bodies, index, pace, commitEvery, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
     }
 
     /// @param clockNanos by which a message takes too long
-    TextKeeper(MailStore store, TextIndex index, IndexPace pace, Duration commitEvery, LongSupplier clockNanos) {
-        this.store = store;
+    TextKeeper(Bodies bodies, TextIndex index, IndexPace pace, Duration commitEvery, LongSupplier clockNanos) {
+        this.bodies = bodies;
         this.index = index;
         this.pace = pace;
         this.commitEvery = commitEvery;
@@ -81,11 +81,11 @@ final class TextKeeper {
         long after = from;
         boolean more = true;
         while (more) {
-            List<KeptBody> bodies = store.keptBodies(after, BODIES_AT_ONCE);
-            more = bodies.size() == BODIES_AT_ONCE;
-            long last = more ? bodies.getLast().bodyId() : Long.MAX_VALUE;
+            List<KeptBody> kept = bodies.kept(after, BODIES_AT_ONCE);
+            more = kept.size() == BODIES_AT_ONCE;
+            long last = more ? kept.getLast().bodyId() : Long.MAX_VALUE;
             SortedMap<Long, Long> known = index.marks(after, last);
-            for (KeptBody body : bodies) {
+            for (KeptBody body : kept) {
                 Long mark = known.remove(body.bodyId());
                 if (mark == null || mark != mark(body)) {
                     add(body, mark != null);
@@ -139,7 +139,7 @@ final class TextKeeper {
         header.clear();
         rest.clear();
         untilNanos = clockNanos.getAsLong() + LONGEST.toNanos();
-        try (OpenMessage message = new OpenMessage(store, body)) {
+        try (OpenMessage message = new OpenMessage(bodies, body)) {
             boolean whole = TextSearch.walkHeaders(message.headers(), header) && TextSearch.walkBody(message, rest);
             if (!whole && late()) {
                 return setAside(body, "it takes longer than " + LONGEST.toSeconds() + " s", null);
@@ -167,7 +167,7 @@ final class TextKeeper {
     private Gathered setAside(long body, String why, Throwable cause) {
         LOG.warn(
                 "The message at {} is left out of the text index and read whenever it is searched: {}",
-                store.whereabouts(body),
+                bodies.whereabouts(body),
                 why,
                 cause);
         return Gathered.SET_ASIDE;
@@ -178,7 +178,7 @@ final class TextKeeper {
         if (told.add(body)) {
             LOG.warn(
                     "The message at {} cannot be read and is not in the text index yet: {}",
-                    store.whereabouts(body),
+                    bodies.whereabouts(body),
                     e.toString());
         }
         return Gathered.UNREADABLE;

@@ -27,7 +27,7 @@ record UrlContent(OpenMessage message, SectionBytes bytes) implements AutoClosea
         } catch (Bad _) {
             return null;
         }
-        OpenMessage message = new OpenMessage(store, row.bodyId());
+        OpenMessage message = new OpenMessage(store.bodies(), row.bodyId());
         boolean found = false;
         try {
             SectionBytes bytes = SectionBytes.of(section, message);

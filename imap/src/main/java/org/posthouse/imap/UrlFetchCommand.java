@@ -58,7 +58,7 @@ final class UrlFetchCommand implements ImapCommand {
                     : null;
             byte[] key = mailbox == null
                     ? null
-                    : store.urlKey(mailbox.id(), url.user()).orElse(null);
+                    : store.users().urlKey(mailbox.id(), url.user()).orElse(null);
             return key == null || !UrlAuth.signed(url, key)
                     ? null
                     : UrlContent.open(store, mailbox, url, session.limits());

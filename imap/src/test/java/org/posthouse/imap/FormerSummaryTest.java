@@ -44,7 +44,7 @@ class FormerSummaryTest {
                     "From: bob@example.org <bob@example.org>\r\n\r\nx\r\n".getBytes(StandardCharsets.US_ASCII));
             long mailbox = server.store().mailbox(USER, "INBOX").orElseThrow().id();
             long body = server.store().message(mailbox, 1).orElseThrow().bodyId();
-            server.store().keepSummaries(new TreeMap<>(Map.of(body, former())));
+            server.store().summaries().keep(new TreeMap<>(Map.of(body, former())));
             Wait.until("the old summary is kept", () -> version(server, body) == 1);
             client.select("INBOX");
             assertThat(client.command("FETCH 1 ENVELOPE").getFirst().text())
@@ -53,7 +53,7 @@ class FormerSummaryTest {
 
             // Housekeeping judges and makes them as a reader does.
             ImapSummaries format = new ImapSummaries();
-            byte[] kept = server.store().summaries(new long[] {body})[0];
+            byte[] kept = server.store().summaries().get(new long[] {body})[0];
             assertThat(format.current(former())).isFalse();
             assertThat(format.current(kept)).isTrue();
             assertThat(format.make(server.store(), body)).isEqualTo(kept);
@@ -61,7 +61,7 @@ class FormerSummaryTest {
     }
 
     private static int version(TestServer server, long body) {
-        byte[] kept = server.store().summaries(new long[] {body})[0];
+        byte[] kept = server.store().summaries().get(new long[] {body})[0];
         return kept == null ? 0 : kept[0];
     }
 }

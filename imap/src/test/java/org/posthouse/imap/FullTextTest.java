@@ -104,7 +104,7 @@ class FullTextTest {
         try (TextIndex index = TextIndex.open(texts)) {
             TextKeeper[] keeper = new TextKeeper[1];
             IndexPace pace = new IndexPace(() -> keeper[0].added() >= 550);
-            keeper[0] = new TextKeeper(at.store, index, pace, Duration.ZERO);
+            keeper[0] = new TextKeeper(at.store.bodies(), index, pace, Duration.ZERO);
             assertThat(keeper[0].sweep()).isFalse();
         }
         try (TextIndex after = TextIndex.open(texts)) {

@@ -69,19 +69,19 @@ final class IndexedStore implements AutoCloseable {
     }
 
     List<Long> bodies() {
-        return store.keptBodies(0, 10_000).stream().map(KeptBody::bodyId).toList();
+        return store.bodies().kept(0, 10_000).stream().map(KeptBody::bodyId).toList();
     }
 
     /// By reading the message.
     int read(Needle needle, Where where, long body) throws IOException {
-        try (OpenMessage message = new OpenMessage(store, body)) {
+        try (OpenMessage message = new OpenMessage(store.bodies(), body)) {
             return TextSearch.in(message, where, needle);
         }
     }
 
     /// As a search does with an index. A mailbox so large that the index is always asked.
     int search(Optional<FullText> index, Needle needle, Where where, long body) throws IOException {
-        try (OpenMessage message = new OpenMessage(store, body)) {
+        try (OpenMessage message = new OpenMessage(store.bodies(), body)) {
             return new IndexedText(index, 1_000_000, () -> {}).relevance(needle, where, body, () -> message);
         }
     }

@@ -1,37 +1,19 @@
 package org.posthouse.imap;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.posthouse.mail.UidSet;
-import org.posthouse.mailstore.Action;
-import org.posthouse.mailstore.Annotation;
-import org.posthouse.mailstore.Changes;
-import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
-import org.posthouse.mailstore.KeptBody;
+import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.mailstore.Mailbox;
-import org.posthouse.mailstore.MailboxStatus;
-import org.posthouse.mailstore.MailboxView;
-import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.Usage;
 
 /// A store that is lost to another node between a read and its confirmation.
-///
-/// @param confirmations how many succeed before that
-record LosingStore(MailStore store, AtomicInteger confirmations) implements MailStore {
-    @Override
-    public Optional<Object> recorded(CommandId command) {
-        return store.recorded(command);
-    }
+final class LosingStore extends ForwardingStore {
+    private final AtomicInteger confirmations;
 
-    @Override
-    public Epoch enter() {
-        return store.enter();
+    /// @param confirmations how many succeed before that
+    LosingStore(MailStore store, AtomicInteger confirmations) {
+        super(store);
+        this.confirmations = confirmations;
     }
 
     @Override
@@ -39,131 +21,6 @@ record LosingStore(MailStore store, AtomicInteger confirmations) implements Mail
         if (confirmations.getAndDecrement() <= 0) {
             throw new StoreException(StoreException.Kind.NOT_OPEN, "lost");
         }
-        store.confirm(epoch);
-    }
-
-    @Override
-    public List<Mailbox> mailboxes(String user) {
-        return store.mailboxes(user);
-    }
-
-    @Override
-    public Optional<Mailbox> mailbox(String user, String name) {
-        return store.mailbox(user, name);
-    }
-
-    @Override
-    public Optional<Mailbox> mailbox(long mailboxId) {
-        return store.mailbox(mailboxId);
-    }
-
-    @Override
-    public List<Mailbox> grantedTo(String user) {
-        return store.grantedTo(user);
-    }
-
-    @Override
-    public long accessVersion() {
-        return store.accessVersion();
-    }
-
-    @Override
-    public List<Annotation> annotations(long mailboxId, String user) {
-        return store.annotations(mailboxId, user);
-    }
-
-    @Override
-    public List<String> subscriptions(String user) {
-        return store.subscriptions(user);
-    }
-
-    @Override
-    public boolean takesKeywords(long mailboxId) {
-        return store.takesKeywords(mailboxId);
-    }
-
-    @Override
-    public MailboxStatus status(long mailboxId) {
-        return store.status(mailboxId);
-    }
-
-    @Override
-    public MailboxView view(long mailboxId) {
-        return store.view(mailboxId);
-    }
-
-    @Override
-    public Changes changes(long mailboxId, long afterModSeq) {
-        return store.changes(mailboxId, afterModSeq);
-    }
-
-    @Override
-    public UidSet expunged(long mailboxId, long afterModSeq) {
-        return store.expunged(mailboxId, afterModSeq);
-    }
-
-    @Override
-    public Optional<MessageRow> message(long mailboxId, long uid) {
-        return store.message(mailboxId, uid);
-    }
-
-    @Override
-    public List<MessageRow> messages(long mailboxId, UidSet uids) {
-        return store.messages(mailboxId, uids);
-    }
-
-    @Override
-    public byte[][] summaries(long[] bodyIds) {
-        return store.summaries(bodyIds);
-    }
-
-    @Override
-    public void keepSummaries(SortedMap<Long, byte[]> made) {
-        store.keepSummaries(made);
-    }
-
-    @Override
-    public Optional<byte[]> urlKey(long mailboxId, String user) {
-        return store.urlKey(mailboxId, user);
-    }
-
-    @Override
-    public Body body(long bodyId) {
-        return store.body(bodyId);
-    }
-
-    @Override
-    public List<KeptBody> keptBodies(long afterBodyId, int max) {
-        return store.keptBodies(afterBodyId, max);
-    }
-
-    @Override
-    public Usage usage(String user) {
-        return store.usage(user);
-    }
-
-    @Override
-    public Watch watch(long mailboxId, Runnable changed) {
-        return store.watch(mailboxId, changed);
-    }
-
-    @Override
-    public Watch watch(Runnable applied) {
-        return store.watch(applied);
-    }
-
-    @Override
-    public Watch watch(String user, Runnable changed) {
-        return store.watch(user, changed);
-    }
-
-    @Override
-    public Upload upload() {
-        return store.upload();
-    }
-
-    @Override
-    public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
-        return store.execute(command, action, deadline);
+        super.confirm(epoch);
     }
 }

@@ -7,8 +7,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +20,7 @@ import org.posthouse.fulltext.Matches;
 import org.posthouse.fulltext.TextIndex;
 import org.posthouse.fulltext.TextIndex.Where;
 import org.posthouse.imap.TextSearch.Needle;
+import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.MailStore;
 import org.slf4j.LoggerFactory;
 
@@ -55,24 +54,20 @@ class SetAsideTest {
         at.close();
     }
 
-    /// The store, with something that happens when a body is opened.
-    private MailStore opening(LongConsumer happens) {
-        return (MailStore) Proxy.newProxyInstance(
-                MailStore.class.getClassLoader(), new Class<?>[] {MailStore.class}, (_, method, arguments) -> {
-                    if (method.getName().equals("body")) {
-                        happens.accept((Long) arguments[0]);
-                    }
-                    try {
-                        return method.invoke(at.store, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+    /// The bodies, with something that happens when one is opened.
+    private Bodies opening(LongConsumer happens) {
+        return new Bodies(at.store.source()) {
+            @Override
+            public MailStore.Body open(long bodyId) {
+                happens.accept(bodyId);
+                return super.open(bodyId);
+            }
+        };
     }
 
-    private void onlyTheBadOneIsLeftOut(MailStore store, String why) throws IOException {
+    private void onlyTheBadOneIsLeftOut(Bodies bodies, String why) throws IOException {
         try (TextIndex index = TextIndex.open(folder.resolve("fulltext"))) {
-            TextKeeper keeper = new TextKeeper(store, index, new IndexPace(() -> false), Duration.ZERO, clock::get);
+            TextKeeper keeper = new TextKeeper(bodies, index, new IndexPace(() -> false), Duration.ZERO, clock::get);
             assertThat(keeper.sweep()).isTrue();
             assertThat(keeper.sweep()).isTrue();
             Matches found = index.find(new Needle("fox").query(), Where.TEXT, 1_000_000, () -> {})

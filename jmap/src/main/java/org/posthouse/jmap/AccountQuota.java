@@ -61,6 +61,7 @@ final class AccountQuota {
             throw new MethodException("accountNotSupportedByMethod", "only a user's own account has a quota");
         }
         long max = bytesMax(account.user());
-        return new Quota(max == 0 ? 0 : account.store().usage(account.user()).bytes(), max);
+        return new Quota(
+                max == 0 ? 0 : account.store().users().usage(account.user()).bytes(), max);
     }
 }

@@ -48,7 +48,8 @@ final class BlobReader implements AutoCloseable {
             close();
             Optional<MailStore.Body> found = blobId.startsWith("U")
                     ? uploads.open(caller, blobId)
-                    : email(account, blobId).map(email -> account.store().body(email.bodyId()));
+                    : email(account, blobId)
+                            .map(email -> account.store().bodies().open(email.bodyId()));
             whole = found.orElse(null);
             found.ifPresent(body -> opened.accept(body.length()));
             return found;

@@ -116,7 +116,7 @@ final class Ids {
             while (last + 1 < sorted.length && sorted[last + 1] - sorted[last] <= 8) {
                 last++;
             }
-            for (KeptBody body : store.keptBodies(sorted[first] - 1, (int) (sorted[last] - sorted[first] + 1))) {
+            for (KeptBody body : store.bodies().kept(sorted[first] - 1, (int) (sorted[last] - sorted[first] + 1))) {
                 checksums.put(body.bodyId(), body.crc32c());
             }
         }

@@ -152,9 +152,9 @@ public final class Jmap implements AutoCloseable {
 
     /// Calls back when [#states] may have changed, on the thread that applies the log: it has to return at once.
     public MailStore.Watch watch(JmapCaller caller, Runnable changed) {
-        MailStore.Watch own = caller.store().watch(caller.user(), changed);
+        MailStore.Watch own = caller.store().watches().user(caller.user(), changed);
         try {
-            MailStore.Watch folders = caller.store().watch(Mailbox.PUBLIC, changed);
+            MailStore.Watch folders = caller.store().watches().user(Mailbox.PUBLIC, changed);
             MailStore.Watch memos = journal.watch(caller.user(), changed);
             return () -> {
                 own.close();

@@ -128,12 +128,12 @@ final class Journal {
             this.call = call;
             this.store = call.caller().store();
             this.epoch = store.enter();
-            this.table = store.memoTable(call.caller().user());
+            this.table = store.memos().tableOf(call.caller().user());
             this.key = call.requestId() + "/" + call.index() + part;
         }
 
         <P> ObjectNode run(Class<P> type, Decision<P> decision, Work<P> work) throws IOException {
-            String memo = store.memos(table, CALL + key, CALL + key, 1).get(CALL + key);
+            String memo = store.memos().read(table, CALL + key, CALL + key, 1).get(CALL + key);
             if (memo == null) {
                 return first(decision.make(), work);
             }
@@ -211,8 +211,10 @@ final class Journal {
             SortedMap<String, String> removed = new TreeMap<>();
             int calls = 1;
             long chars = newChars;
-            for (var each :
-                    store.memos(table, ORDER, ORDER, 2 * CALLS_MAX).reversed().entrySet()) {
+            for (var each : store.memos()
+                    .read(table, ORDER, ORDER, 2 * CALLS_MAX)
+                    .reversed()
+                    .entrySet()) {
                 chars += Long.parseLong(each.getValue());
                 if (++calls > CALLS_MAX
                         || chars > USER_CHARS_MAX

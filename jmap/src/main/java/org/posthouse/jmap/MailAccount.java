@@ -92,7 +92,7 @@ public final class MailAccount {
 
     /// Reads an email's structure. Close it.
     public MimeMessage open(Email email) throws IOException {
-        return MimeMessage.of(store.body(email.bodyId()));
+        return MimeMessage.of(store.bodies().open(email.bodyId()));
     }
 
     /// The state of the types Email and Thread.

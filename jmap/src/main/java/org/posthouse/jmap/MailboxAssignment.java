@@ -109,6 +109,6 @@ final class MailboxAssignment {
         return max == 0
                 ? List.of()
                 : List.of(new PublicFolders.Quota(
-                        "", account.store().usage(account.user()).bytes(), max));
+                        "", account.store().users().usage(account.user()).bytes(), max));
     }
 }

@@ -37,7 +37,7 @@ record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
         boolean own = owner.equals(user);
         PublicFolders folders = new PublicFolders(store);
         String prefix = own ? "" : folders.prefix(user);
-        Set<String> subscribed = new HashSet<>(store.subscriptions(user));
+        Set<String> subscribed = new HashSet<>(store.users().subscriptions(user));
         long generation = store.enter().generation();
         List<Mailbox> listed = store.mailboxes(owner);
         Map<String, JmapMailbox> byName = new HashMap<>();
@@ -51,8 +51,8 @@ record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
             }
             try {
                 MailboxStatus status = store.status(mailbox.id());
-                List<Annotation> notes = store.annotations(mailbox.id(), user);
-                List<Annotation> owners = own ? notes : store.annotations(mailbox.id(), owner);
+                List<Annotation> notes = store.metadata().annotations(mailbox.id(), user);
+                List<Annotation> owners = own ? notes : store.metadata().annotations(mailbox.id(), owner);
                 long number = noted(owners, Annotation.FIRST_ID).orElse(mailbox.id());
                 if (!numbers.add(number)) { // the older mailbox keeps it
                     number = numbers.add(mailbox.id()) ? mailbox.id() : mailbox.id() + DISPLACED;

@@ -41,7 +41,7 @@ final class MemoRecords {
     }
 
     private static Map<String, String> memos(MailAccount account, String prefix, int max) {
-        return account.store().memos(account.store().memoTable(account.user()), prefix, prefix, max);
+        return account.store().memos().read(account.store().memos().tableOf(account.user()), prefix, prefix, max);
     }
 
     /// The state, without reading the records.

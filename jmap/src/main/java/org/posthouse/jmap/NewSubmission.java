@@ -37,7 +37,7 @@ record NewSubmission(
         Email email = account.email(call.resolve(SetError.reading("emailId", () -> given.required("emailId"))))
                 .orElseThrow(() -> SetError.invalid("emailId", "there is no such email"));
         Headers header;
-        try (MailStore.Body body = account.store().body(email.bodyId());
+        try (MailStore.Body body = account.store().bodies().open(email.bodyId());
                 InputStream in = body.stream(0, body.length())) {
             header = Headers.of(in.readNBytes(Headers.BLOCK_BYTES_MAX));
         }
@@ -116,7 +116,7 @@ record NewSubmission(
         }
         Submitter submitter = sending.required();
         Answer answer;
-        try (MailStore.Body body = account.store().body(bodyId);
+        try (MailStore.Body body = account.store().bodies().open(bodyId);
                 InputStream in = body.stream(0, body.length())) {
             steps.begin();
             answer = submitter.send(
@@ -128,7 +128,8 @@ record NewSubmission(
         } catch (StoreException e) {
             throw SetError.of(e);
         }
-        if (answer.temporary() && (steps.resumed() || account.store().delivered(0, deliveryId))) {
+        if (answer.temporary()
+                && (steps.resumed() || account.store().deliveries().reached(0, deliveryId))) {
             // It may have left all the same, and who hears "not sent" sends it again.
             throw new StoreException(StoreException.Kind.UNKNOWN, answer.text());
         }

@@ -59,12 +59,13 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
 
     /// An address may be somebody else's tomorrow, the table is not.
     private static String prefix(JmapCaller caller) {
-        return caller.store().memoTable(caller.user()) + " ";
+        return caller.store().memos().tableOf(caller.user()) + " ";
     }
 
     private static List<Kept> list(MailStore store, String prefix, String from) {
         List<Kept> kept = new ArrayList<>();
-        for (Map.Entry<String, String> memo : store.memos(store.memoTable(Mailbox.UPLOADS), prefix, from, PAGE)
+        for (Map.Entry<String, String> memo : store.memos()
+                .read(store.memos().tableOf(Mailbox.UPLOADS), prefix, from, PAGE)
                 .entrySet()) {
             kept.add(new Kept(memo.getKey(), Long.parseLong(memo.getValue())));
         }
@@ -78,7 +79,7 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
                 .filter(kept -> !expired(kept))
                 .flatMap(kept -> kept.row(caller.store()).stream())
                 .findFirst()
-                .map(row -> new BehindHeader(caller.store().body(row.bodyId())));
+                .map(row -> new BehindHeader(caller.store().bodies().open(row.bodyId())));
     }
 
     private record BehindHeader(MailStore.Body stored) implements MailStore.Body {
@@ -169,6 +170,8 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
         SortedMap<String, String> memos = new TreeMap<>();
         some.forEach(kept -> memos.put(kept.key(), ""));
         Action.Done _ = store.execute(
-                CommandId.NONE, new Action.Remember(store.memoTable(Mailbox.UPLOADS), memos), NumberedActions.DEADLINE);
+                CommandId.NONE,
+                new Action.Remember(store.memos().tableOf(Mailbox.UPLOADS), memos),
+                NumberedActions.DEADLINE);
     }
 }

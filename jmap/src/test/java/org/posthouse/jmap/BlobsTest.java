@@ -28,7 +28,7 @@ class BlobsTest extends WritingFixture {
         assertThat(download(bob, "M" + email)).isEmpty();
         assertThat(download(bob, "M" + email + "_0")).isEmpty();
         assertThat(download(ann, "M" + email + "_1")).isEmpty();
-        assertThat(store.usage(ann.address()).messages()).isOne();
+        assertThat(store.users().usage(ann.address()).messages()).isOne();
     }
 
     @Test
@@ -36,14 +36,14 @@ class BlobsTest extends WritingFixture {
         now = now.minus(Duration.ofDays(10)); // before those of other tests
         String once = upload("once");
         String twice = upload("twice");
-        long kept = store.usage(Mailbox.UPLOADS).messages();
+        long kept = store.users().usage(Mailbox.UPLOADS).messages();
         now = now.plus(Uploads.KEPT);
         assertThat(upload("twice")).isEqualTo(twice);
         now = now.plusSeconds(1);
         writing.blobs().expire(store);
         assertThat(download(ann, once)).isEmpty();
         assertThat(download(ann, twice)).isPresent();
-        assertThat(store.usage(Mailbox.UPLOADS).messages()).isEqualTo(kept - 1);
+        assertThat(store.users().usage(Mailbox.UPLOADS).messages()).isEqualTo(kept - 1);
     }
 
     @Test

@@ -30,6 +30,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MailboxView;
 import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.RestoreStep;
+import org.posthouse.mailstore.Summaries;
 
 /// Clients that follow by `changes` and `queryChanges` end up with what a new owner tells from scratch.
 class ChangesTest {
@@ -289,9 +290,14 @@ class ChangesTest {
         Set<Long> read = new HashSet<>();
         MailStore watched = new ForwardingStore(fixture.store()) {
             @Override
-            public byte[][] summaries(long[] bodyIds) {
-                LongStream.of(bodyIds).forEach(read::add);
-                return super.summaries(bodyIds);
+            public Summaries summaries() {
+                return new Summaries(source()) {
+                    @Override
+                    public byte[][] get(long[] bodyIds) {
+                        LongStream.of(bodyIds).forEach(read::add);
+                        return super.get(bodyIds);
+                    }
+                };
             }
         };
         JsonNode request = json(

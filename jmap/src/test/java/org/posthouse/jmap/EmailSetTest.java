@@ -165,7 +165,7 @@ class EmailSetTest extends WritingFixture {
     }
 
     private List<DeletedRow> undeletable() {
-        return store.deleted(ann.address(), Long.MAX_VALUE, 0, 100);
+        return store.users().deleted(ann.address(), Long.MAX_VALUE, 0, 100);
     }
 
     @Test
@@ -206,7 +206,7 @@ class EmailSetTest extends WritingFixture {
         String inbox = ann.mailboxId("INBOX");
         String archive = ann.mailboxId("Archive");
         int[] entries = {0};
-        try (var _ = store.watch(() -> entries[0]++)) {
+        try (var _ = store.watches().all(() -> entries[0]++)) {
             String create = IntStream.range(0, 100)
                     .mapToObj(at -> "c" + at + ": {mailboxIds: {" + inbox + ": true}}")
                     .collect(Collectors.joining(","));

@@ -216,8 +216,8 @@ class JournalTest extends WritingFixture {
     void aCallIsNotFinishedOnceTheStoreMayHaveForgottenItsSteps() {
         JsonNode calls = json("[['Email/set', {create: {e: {mailboxIds: {%s: true}}}}, 'a']]", ann.mailboxId("INBOX"));
         assertThatThrownBy(() -> at(new Dying(store, 3), calls)).isInstanceOf(StoreException.class);
-        String table = store.memoTable(ann.address());
-        SortedMap<String, String> plans = store.memos(table, "jmap/call/", "jmap/call/", 1);
+        String table = store.memos().tableOf(ann.address());
+        SortedMap<String, String> plans = store.memos().read(table, "jmap/call/", "jmap/call/", 1);
         long hourAgo = now.minus(Duration.ofHours(1)).toEpochMilli();
         plans.replaceAll((_, plan) -> plan.replaceFirst("\\d+", Long.toString(hourAgo)));
         fixture.execute(new Action.Remember(table, plans));

@@ -98,7 +98,7 @@ class MailboxTest {
                  ['Mailbox/set', {update: {'#a': {name: 'Grüße', parentId: '#c', role: null}}}, '2']]""");
         JsonNode created = responses.at("/0/1/created");
         assertThat(names()).containsExactly("xc", "xc/Grüße", "xc/Grüße/b");
-        assertThat(fixture.store().subscriptions(user.address()))
+        assertThat(fixture.store().users().subscriptions(user.address()))
                 .contains("xc/Grüße", "xc/Grüße/b")
                 .doesNotContain("xa", "xc");
         assertThat(get(created.at("/b/id").textValue(), "['name', 'parentId', 'sortOrder', 'isSubscribed']"))
@@ -112,7 +112,7 @@ class MailboxTest {
                 created.at("/a/id"),
                 created.at("/b/id"));
         assertThat(names()).isEmpty();
-        assertThat(fixture.store().subscriptions(user.address())).noneMatch(name -> name.startsWith("x"));
+        assertThat(fixture.store().users().subscriptions(user.address())).noneMatch(name -> name.startsWith("x"));
     }
 
     @Test
@@ -234,7 +234,7 @@ class MailboxTest {
         String expected = "[{id: '%s', name: 'Board/Minutes', parentId: null, unreadEmails: %d, isSubscribed: %s}]";
         assertThat(user.call("Mailbox/get", get).get("list")).isEqualTo(json(expected, id, 0, true));
         assertThat(other.call("Mailbox/get", get).get("list")).isEqualTo(json(expected, id, 1, false));
-        assertThat(fixture.store().subscriptions(user.address())).contains("Public/Board/Minutes");
+        assertThat(fixture.store().users().subscriptions(user.address())).contains("Public/Board/Minutes");
 
         JsonNode state =
                 user.call("Email/get", "{accountId: 'public', ids: []}").get("state");

@@ -102,7 +102,7 @@ abstract class WritingFixture {
 
     /// What this test's users have sent to others than those here.
     List<Queued> queued() {
-        return store.queued(0, Integer.MAX_VALUE).stream()
+        return store.deliveries().queued(0, Integer.MAX_VALUE).stream()
                 .filter(each -> each.sender().endsWith(domain))
                 .toList();
     }

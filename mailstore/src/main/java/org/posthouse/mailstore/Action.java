@@ -85,7 +85,7 @@ public sealed interface Action<R> {
     /// @param notice for the sender
     record Note(long number, Noted what, List<String> users, Optional<Enqueue> notice) implements Action<Done> {}
 
-    /// Keeps small texts for a service, so that the next owner has them too ([MailStore#memos]). Who writes a table
+    /// Keeps small texts for a service, so that the next owner has them too ([Memos]). Who writes a table
     /// bounds it and clears it. `OVERLOADED` as long as a node has an earlier release.
     ///
     /// @param memos by key; `""` removes one
@@ -312,7 +312,7 @@ public sealed interface Action<R> {
         }
     }
 
-    /// Restores messages of one deletion ([MailStore#deleted]), all or nothing; `GONE` if one is not kept any more.
+    /// Restores messages of one deletion ([UserData#deleted]), all or nothing; `GONE` if one is not kept any more.
     ///
     /// @param into a mailbox, made if it is missing; `""` for the one that they were in
     /// @param quotaBytes 0 for none

@@ -34,7 +34,7 @@ public final class ArticleNumbers {
     }
 
     private static long noted(MailStore store, String key) {
-        return Long.parseLong(store.memos(TABLE, key, key, 1).getOrDefault(key, "1"));
+        return Long.parseLong(store.memos().read(TABLE, key, key, 1).getOrDefault(key, "1"));
     }
 
     static long next(Work work, String newsgroup) {

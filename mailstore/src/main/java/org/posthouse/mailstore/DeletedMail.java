@@ -125,7 +125,7 @@ public record DeletedMail(UserMail mail) {
 
     /// The owner's side of a [Search].
     static void answer(MailStore store, ByteReader in, ByteWriter out) {
-        List<DeletedRow> page = store.deleted(in.text(), in.number(), in.number(), PAGE);
+        List<DeletedRow> page = store.users().deleted(in.text(), in.number(), in.number(), PAGE);
         boolean headers = in.flag();
         for (DeletedRow row : page) {
             out.number(row.deletion()).number(row.uid()).text(row.folder());
@@ -139,7 +139,7 @@ public record DeletedMail(UserMail mail) {
     }
 
     private static byte[] beginning(MailStore store, long bodyId) {
-        try (MailStore.Body body = store.body(bodyId)) {
+        try (MailStore.Body body = store.bodies().open(bodyId)) {
             byte[] bytes = new byte[(int) Math.min(HEADER_BYTES_MAX, body.length())];
             int _ = body.read(0, bytes, 0, bytes.length);
             return bytes;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /// @param deletedSeconds Unix time, as `dateSeconds`
 public record DeletedRow(
         long deletion, long uid, String folder, long deletedSeconds, long dateSeconds, long size, long bodyId) {
-    /// See [MailStore#deleted].
+    /// See [UserData#deleted].
     static List<DeletedRow> read(Index index, String user, long fromDeletion, long afterUid, int max) {
         long floor = Deletion.Total.decode(index.get(Deletion.Total.key(user))).floor();
         List<DeletedRow> found = new ArrayList<>();

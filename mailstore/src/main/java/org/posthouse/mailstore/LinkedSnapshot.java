@@ -28,10 +28,12 @@ final class LinkedSnapshot implements StoreSnapshot {
     private final StoreMemory memory = new StoreMemory(4 << 20, 1 << 20);
     private final StorageGroup group;
     private final Reads reads;
+    private final StoreSource source;
 
     private LinkedSnapshot(Path folder, StoreSettings settings) {
         group = new StorageGroup(folder, memory, settings, new Gate("snapshot"));
         reads = new Reads(group);
+        source = StoreSource.of(group);
     }
 
     static StoreSnapshot take(StorageGroup replica) throws IOException {
@@ -89,7 +91,7 @@ final class LinkedSnapshot implements StoreSnapshot {
                 Keys.named(Keys.NAME, user, ""),
                 (_, id) -> folders.add(folder(MailboxRow.decode(
                         group.index().get(Keys.ofMailbox(Keys.MAILBOX, new ByteReader(id).number()))))));
-        return new Account(reads.subscriptions(user), metadata(Keys.annotation(0, user, "")), folders);
+        return new Account(new UserData(source).subscriptions(user), metadata(Keys.annotation(0, user, "")), folders);
     }
 
     private Folder folder(MailboxRow row) {
@@ -184,7 +186,7 @@ final class LinkedSnapshot implements StoreSnapshot {
                 reader.read(id, body.length(), body.stream(0, body.length()));
             } catch (StoreException e) {
                 throw new IOException(
-                        reads.whereabouts(id) + ": " + e.getMessage()
+                        new Bodies(source).whereabouts(id) + ": " + e.getMessage()
                                 + ". If the next backup fails too, restore its folder --in-place or delete it",
                         e);
             }
@@ -209,12 +211,12 @@ final class LinkedSnapshot implements StoreSnapshot {
 
     @Override
     public SortedMap<String, String> memos(MemoPage page) {
-        return reads.memos(page.table(), "", page.from(), page.count());
+        return new Memos(source).read(page.table(), "", page.from(), page.count());
     }
 
     @Override
     public List<Queued> queued(long afterNumber) {
-        return reads.queued(afterNumber, QUEUED_AT_ONCE);
+        return new DeliveryRecords(source).queued(afterNumber, QUEUED_AT_ONCE);
     }
 
     @Override

@@ -6,9 +6,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.LongFunction;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 
@@ -16,10 +13,11 @@ import org.posthouse.mail.UidSet;
 /// and count only once [#confirm] has returned for the epoch under which they began; mutations go through the
 /// log and need no confirmation. Every method may be called by many threads and throws a [StoreException]; kind
 /// `NOT_OPEN` means that this node does not own the virtual server (any more).
+///
+/// Mailboxes and their messages are read here, because wrappers show them differently: by address, or with one
+/// reader's marks. All other reads belong to a part, such as [Bodies] or [Memos], which no wrapper has to know. The
+/// same rules hold for those, and code that needs one part takes only that.
 public interface MailStore {
-
-    /// Longest summary of a body.
-    int SUMMARY_BYTES_MAX = 4 << 10;
 
     /// Begins a command: the epoch under which this node owns the virtual server.
     ///
@@ -57,29 +55,6 @@ public interface MailStore {
     /// Mailboxes of others whose access control list grants something to a user, or to anyone. What exactly,
     /// and whether that is withheld again, [Mailbox#acl] says.
     List<Mailbox> grantedTo(String user);
-
-    /// Another number whenever some mailbox' access control list was changed, so that a session looks at its own again.
-    long accessVersion();
-
-    /// Metadata of a mailbox, or with 0 of the server, by entry: the shared entries and the user's own.
-    List<Annotation> annotations(long mailboxId, String user);
-
-    /// Names and settings of all public folders; the same object until one of them is changed.
-    default PublicMetadata publicMetadata() {
-        return PublicMetadata.NONE;
-    }
-
-    /// What a reader has marked in a public folder. It is at least as new as any [#view] that was taken before, and
-    /// any that is taken afterwards is at least as new as it.
-    default ReadMarks marks(long mailboxId, String reader) {
-        return ReadMarks.NONE;
-    }
-
-    /// Names a user subscribed to, sorted, whether or not such mailboxes exist.
-    List<String> subscriptions(String user);
-
-    /// Whether a keyword that is new to a mailbox can be set in it.
-    boolean takesKeywords(long mailboxId);
 
     /// Counts for STATUS and SELECT.
     MailboxStatus status(long mailboxId);
@@ -119,88 +94,6 @@ public interface MailStore {
     /// The rows of those messages of a set that are there, in UID order.
     List<MessageRow> messages(long mailboxId, UidSet uids);
 
-    /// What was kept of bodies so that they need not be opened ([#keepSummaries]), in the order of their ids; null
-    /// where nothing is. Each replica has its own or none: no log entry makes them, and a crash may lose them.
-    byte[][] summaries(long[] bodyIds);
-
-    /// Keeps summaries, by body id, as the service made them of the bodies, in a form that is its own business. One
-    /// longer than [#SUMMARY_BYTES_MAX], or of a body that is not there any more, is left out.
-    void keepSummaries(SortedMap<Long, byte[]> made);
-
-    /// A user's access key of a mailbox (RFC 4467), if one was made.
-    Optional<byte[]> urlKey(long mailboxId, String user);
-
-    /// Some bytes of a body, checked against its checksum at least once per opening.
-    ///
-    /// @throws StoreException `CORRUPT` if it is damaged here
-    Body body(long bodyId);
-
-    /// The same for several that are to be opened one after the other: what the index knows of them is looked up at
-    /// once.
-    ///
-    /// @param bodyIds of messages that follow each other, some hundred
-    /// @return opens any of them
-    default LongFunction<Body> bodies(long[] bodyIds) {
-        return this::body;
-    }
-
-    /// Bodies that messages have, in the order of their ids, above one of these.
-    ///
-    /// @param max how many at most
-    List<KeptBody> keptBodies(long afterBodyId, int max);
-
-    /// Where a message with this body is, for an operator to read. Looks through all messages until it is found.
-    default String whereabouts(long bodyId) {
-        return "body " + bodyId;
-    }
-
-    /// What a service keeps in a table ([Action.Remember]), by key.
-    ///
-    /// @param prefix with which the keys begin
-    /// @param from the first key that is wanted, not before `prefix`
-    /// @param max how many at most
-    default SortedMap<String, String> memos(String table, String prefix, String from, int max) {
-        return new TreeMap<>();
-    }
-
-    /// The table of [#memos] that is a user's own: [Action.Import] changes it, and it goes with the user.
-    default String memoTable(String user) {
-        return ImportActions.table(user);
-    }
-
-    /// Whether a recent delivery has reached a mailbox, or with 0 the transport queue.
-    default boolean delivered(long mailboxId, String deliveryId) {
-        return false;
-    }
-
-    /// What waits in the transport queue, in the order of its numbers, above one of these.
-    ///
-    /// @param max how many at most
-    default List<Queued> queued(long afterNumber, int max) {
-        return List.of();
-    }
-
-    /// What a user can undelete, from a position on: the newest deletion first, and by UID within one.
-    default List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
-        return List.of();
-    }
-
-    /// What a user has stored.
-    Usage usage(String user);
-
-    /// Wakes a watcher after each applied entry that touched the mailbox, or with 0 the server's metadata; the callback
-    /// returns at once.
-    Watch watch(long mailboxId, Runnable changed);
-
-    /// Wakes a watcher after each applied entry that touched a user's mailboxes or subscriptions, or a mailbox whose
-    /// access control list names the user; the callback returns at once.
-    ///
-    /// @param user an address, [Mailbox#SHARED], [Mailbox#PUBLIC], or [Acl#ANYONE]
-    Watch watch(String user, Runnable changed);
-
-    /// Wakes a watcher after each applied entry; the callback returns at once.
-    Watch watch(Runnable applied);
-
     /// Takes in a message's bytes before it is delivered or appended: inline up to 256 kB, staged beyond.
     Upload upload();
 
@@ -215,6 +108,44 @@ public interface MailStore {
 
     /// What is recorded of a command: the result of its action, if that was carried out.
     Optional<Object> recorded(CommandId command);
+
+    /// What the parts read from.
+    StoreSource source();
+
+    /// The messages' bytes.
+    default Bodies bodies() {
+        return new Bodies(source());
+    }
+
+    /// What is kept of bodies so that they need not be opened.
+    default Summaries summaries() {
+        return new Summaries(source());
+    }
+
+    /// What is said of mailboxes, apart from their messages.
+    default Metadata metadata() {
+        return new Metadata(source());
+    }
+
+    /// What a user has besides mailboxes.
+    default UserData users() {
+        return new UserData(source());
+    }
+
+    /// Tables that services keep with the mail.
+    default Memos memos() {
+        return new Memos(source());
+    }
+
+    /// What was delivered, and what still waits.
+    default DeliveryRecords deliveries() {
+        return new DeliveryRecords(source());
+    }
+
+    /// Tells of changes.
+    default Watches watches() {
+        return new Watches(source());
+    }
 
     /// Bytes on the way in. Closed without [#finish] they are dropped.
     abstract class Upload extends OutputStream {

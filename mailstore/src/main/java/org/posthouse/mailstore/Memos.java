@@ -7,14 +7,20 @@ import java.util.TreeMap;
 
 /// Tables of small texts that services keep with the mail, so that they outlive the owner. The store does not look
 /// into them.
-final class Memos {
-    private Memos() {}
+public class Memos {
+    private final StoreSource source;
 
-    static Action.Done apply(Work work, Action.Remember action) {
-        action.memos()
-                .forEach((key, text) -> work.rows.put(
-                        Keys.named(Keys.MEMO, action.table(), key), text.isEmpty() ? null : text.getBytes(UTF_8)));
-        return new Action.Done();
+    public Memos(StoreSource source) {
+        this.source = source;
+    }
+
+    /// What a service keeps in a table ([Action.Remember]), by key.
+    ///
+    /// @param prefix with which the keys begin
+    /// @param from the first key that is wanted, not before `prefix`
+    /// @param max how many at most
+    public SortedMap<String, String> read(String table, String prefix, String from, int max) {
+        return source.read(index -> read(index, table, prefix, from, max));
     }
 
     static SortedMap<String, String> read(Index index, String table, String prefix, String from, int max) {
@@ -25,6 +31,18 @@ final class Memos {
             return found.size() < max;
         });
         return found;
+    }
+
+    /// The table that is a user's own: [Action.Import] changes it, and it goes with the user.
+    public String tableOf(String user) {
+        return ImportActions.table(source.stored(user));
+    }
+
+    static Action.Done apply(Work work, Action.Remember action) {
+        action.memos()
+                .forEach((key, text) -> work.rows.put(
+                        Keys.named(Keys.MEMO, action.table(), key), text.isEmpty() ? null : text.getBytes(UTF_8)));
+        return new Action.Done();
     }
 
     static void encode(Action.Remember action, ByteWriter out) {

@@ -16,7 +16,7 @@ final class PublicExpiry {
 
     static List<Action.Remove> due(StoreService store, long nowSeconds) {
         List<Action.Remove> due = new ArrayList<>();
-        for (PublicMetadata.Entries folder : store.publicMetadata().all()) {
+        for (PublicMetadata.Entries folder : store.metadata().ofPublicFolders().all()) {
             String days = folder.values().get(PublicMetadata.EXPIRE_DAYS);
             if (days != null && days.matches("[1-9]\\d{0,5}")) {
                 long before = nowSeconds - TimeUnit.DAYS.toSeconds(Long.parseLong(days));

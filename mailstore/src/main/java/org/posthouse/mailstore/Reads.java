@@ -6,16 +6,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.LongStream;
-import org.posthouse.mail.Octets;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.StoreException.Kind;
 
-/// Reads the index, on any thread, beside apply. What has to be of one entry is read from a snapshot of RocksDB.
+/// Reads mailboxes and messages, on any thread, beside apply. What has to be of one entry is read from a snapshot of
+/// RocksDB.
 final class Reads {
     private final StorageGroup group;
 
@@ -23,7 +22,7 @@ final class Reads {
         this.group = group;
     }
 
-    private static StoreException noSuchMailbox() {
+    static StoreException noSuchMailbox() {
         return new StoreException(Kind.NO_SUCH_MAILBOX, "there is no such mailbox");
     }
 
@@ -37,15 +36,6 @@ final class Reads {
         }
     }
 
-    boolean delivered(long mailboxId, String deliveryId) {
-        Lock using = group.use();
-        try {
-            return group.index().get(Keys.delivery(mailboxId, deliveryId)) != null;
-        } finally {
-            using.unlock();
-        }
-    }
-
     /// Whether there is a record of the command.
     Optional<Object> recorded(CommandId command) {
         Lock using = group.use();
@@ -54,26 +44,6 @@ final class Reads {
             return Optional.ofNullable(value)
                     .flatMap(records -> SessionRecords.answer(records, command.number()))
                     .map(ApplyResult::decode);
-        } finally {
-            using.unlock();
-        }
-    }
-
-    Optional<byte[]> urlKey(long mailbox, String user) {
-        Lock using = group.use();
-        try {
-            return Optional.ofNullable(group.index().get(Keys.urlKey(mailbox, user)));
-        } finally {
-            using.unlock();
-        }
-    }
-
-    Usage usage(String user) {
-        Lock using = group.use();
-        try {
-            byte[] value = group.index().get(Keys.user(user));
-            Rows.UserRow row = value == null ? Rows.UserRow.NONE : Rows.UserRow.decode(value);
-            return new Usage(row.messages(), row.bytes());
         } finally {
             using.unlock();
         }
@@ -168,31 +138,7 @@ final class Reads {
         }
     }
 
-    List<Annotation> annotations(long mailboxId, String user) {
-        Lock using = group.use();
-        try (Index.View view = group.index().view()) {
-            List<Annotation> found = new ArrayList<>();
-            if (mailboxId != 0) {
-                MailboxRow row = row(view, mailboxId).orElseThrow(Reads::noSuchMailbox);
-                if (row.user.equals(user) && !row.specialUse.isEmpty()) {
-                    found.add(new Annotation(Annotation.SPECIAL_USE, row.specialUse));
-                }
-            }
-            for (String whose : List.of(user, "")) {
-                byte[] prefix = Keys.annotation(mailboxId, whose, "");
-                view.scan(prefix, prefix, (key, value) -> {
-                    String entry = AccessActions.entryOf(key, prefix);
-                    return found.add(new Annotation(entry, Octets.of(value, 0, value.length)));
-                });
-            }
-            found.sort(Comparator.comparing(Annotation::entry));
-            return found;
-        } finally {
-            using.unlock();
-        }
-    }
-
-    private static Optional<MailboxRow> row(Index.View view, long id) {
+    static Optional<MailboxRow> row(Index.View view, long id) {
         byte[] value = view.get(Keys.ofMailbox(Keys.MAILBOX, id));
         return Optional.ofNullable(value).map(MailboxRow::decode).filter(row -> !row.dead);
     }
@@ -209,16 +155,7 @@ final class Reads {
         return row;
     }
 
-    List<String> subscriptions(String user) {
-        Lock using = group.use();
-        try (Index.View view = group.index().view()) {
-            return subscriptions(view, user).stream().sorted().toList();
-        } finally {
-            using.unlock();
-        }
-    }
-
-    private static List<String> subscriptions(Index.View view, String user) {
+    static List<String> subscriptions(Index.View view, String user) {
         List<String> names = new ArrayList<>();
         byte[] prefix = Keys.named(Keys.SUBSCRIPTION, user, "");
         view.scan(prefix, prefix, (key, _) -> names.add(Keys.nameOf(key, user)));
@@ -253,28 +190,6 @@ final class Reads {
             } finally {
                 group.state.unlock();
             }
-        } finally {
-            using.unlock();
-        }
-    }
-
-    /// Whether a keyword that is new to a mailbox can be set in it.
-    boolean takesKeywords(long id) {
-        Lock using = group.use();
-        try (Index.View view = group.index().view()) {
-            MailboxRow row = row(view, id).orElseThrow(Reads::noSuchMailbox);
-            boolean former = group.level() < Meta.LEVEL_OF_KEYWORDS;
-            boolean room = row.keywords.size() < (former ? Limits.KEYWORDS_FORMERLY_MAX : Limits.KEYWORDS_MAX);
-            if (room || former) {
-                return room;
-            }
-            FlagWord[] used = {FlagWord.of((1 << FlagWords.SYSTEM_BITS) - 1)};
-            byte[] prefix = Keys.ofMailbox(Keys.FLAGS, id);
-            view.scan(prefix, prefix, (key, value) -> {
-                FlagPage.visit(Keys.pageOfFlags(key), value, (_, _, word) -> used[0] = used[0].or(word));
-                return true;
-            });
-            return !used[0].equals(FlagWord.ALL);
         } finally {
             using.unlock();
         }
@@ -412,70 +327,6 @@ final class Reads {
             int at = page.indexOf(uid);
             return message.shown(
                     mailbox.id, uid, page.modSeq(at), FlagWords.flags(page.flagWord(at), mailbox.keywords));
-        }
-    }
-
-    List<KeptBody> keptBodies(long after, int max) {
-        List<KeptBody> found = new ArrayList<>();
-        Lock using = group.use();
-        try {
-            group.index().scan(new byte[] {Keys.BODY}, Keys.body(after + 1), (key, value) -> {
-                Rows.BodyRow row = Rows.BodyRow.decode(value);
-                return found.add(new KeptBody(Keys.bodyOf(key), row.length(), row.crc32c())) && found.size() < max;
-            });
-            return found;
-        } finally {
-            using.unlock();
-        }
-    }
-
-    String whereabouts(long bodyId) {
-        String[] found = {"body " + bodyId + ", which no message has"};
-        Lock using = group.use();
-        try (Index.View view = group.index().view()) {
-            byte[] messages = {Keys.MESSAGE};
-            view.scan(messages, messages, (key, value) -> {
-                if (Rows.Message.decode(value).bodyId() != bodyId) {
-                    return true;
-                }
-                Optional<MailboxRow> mailbox = row(view, Keys.mailboxOfMessage(key));
-                mailbox.ifPresent(row -> found[0] = row.name + " of " + row.user + ", UID " + Keys.uidOfMessage(key));
-                return mailbox.isEmpty(); // it was deleted: another may have the message too
-            });
-            return found[0];
-        } finally {
-            using.unlock();
-        }
-    }
-
-    List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
-        Lock using = group.use();
-        try {
-            return DeletedRow.read(group.index(), user, fromDeletion, afterUid, max);
-        } finally {
-            using.unlock();
-        }
-    }
-
-    List<Queued> queued(long after, int max) {
-        List<Queued> found = new ArrayList<>();
-        Lock using = group.use();
-        try {
-            group.index().scan(new byte[] {Keys.TRANSPORT}, Keys.transport(after + 1), (key, value) -> {
-                return found.add(TransportQueue.decode(Keys.numberOfTransport(key), value)) && found.size() < max;
-            });
-            return found;
-        } finally {
-            using.unlock();
-        }
-    }
-
-    SortedMap<String, String> memos(String table, String prefix, String from, int max) {
-        Lock using = group.use();
-        try {
-            return Memos.read(group.index(), table, prefix, from, max);
-        } finally {
-            using.unlock();
         }
     }
 }

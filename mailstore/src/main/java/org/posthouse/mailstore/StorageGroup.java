@@ -48,6 +48,7 @@ public final class StorageGroup implements ReplicatedState {
     private final Gate gate;
     private final Views views;
     private final KnownMailboxes knownMailboxes = new KnownMailboxes();
+    private final PublicReads publicReads = new PublicReads(this);
     final ReentrantLock state = new ReentrantLock();
     private final ReentrantReadWriteLock life = new ReentrantReadWriteLock();
     private final Watchers watchers = new Watchers();
@@ -289,7 +290,7 @@ public final class StorageGroup implements ReplicatedState {
         watchers.applied(work);
     }
 
-    /// As [MailStore#accessVersion].
+    /// As [Metadata#accessVersion].
     long accessVersion() {
         return accessVersion.get();
     }
@@ -535,6 +536,10 @@ public final class StorageGroup implements ReplicatedState {
 
     KnownMailboxes knownMailboxes() {
         return knownMailboxes;
+    }
+
+    PublicReads publicReads() {
+        return publicReads;
     }
 
     StoreSettings settings() {

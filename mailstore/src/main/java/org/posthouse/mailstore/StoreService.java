@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
@@ -40,9 +39,8 @@ public final class StoreService implements MailStore {
     private final LongSupplier wallMillis;
     private final IntSupplier commonLevel;
     private final Reads reads;
-    private final PublicReads publicReads;
+    private final StoreSource source;
     private final Confirmations confirmations;
-    private final Summaries summaries;
     private final FreeSpace space;
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT_KB_MAX);
     private final Semaphore stages = new Semaphore(STAGES_IN_FLIGHT_MAX, true);
@@ -62,8 +60,7 @@ public final class StoreService implements MailStore {
         this.gate = group.gate();
         this.wallMillis = wallMillis;
         this.reads = new Reads(group);
-        this.publicReads = new PublicReads(group);
-        this.summaries = new Summaries(group);
+        this.source = StoreSource.of(group);
         this.confirmations = new Confirmations(log);
         this.space = new FreeSpace(group.folder(), group.settings().reserveBytes());
         for (int i = 0; i < sessions.length; i++) {
@@ -169,6 +166,11 @@ public final class StoreService implements MailStore {
     // ---- reads
 
     @Override
+    public StoreSource source() {
+        return source;
+    }
+
+    @Override
     public List<Mailbox> mailboxes(String user) {
         welcome(user);
         return reads.mailboxes(user);
@@ -206,36 +208,6 @@ public final class StoreService implements MailStore {
     }
 
     @Override
-    public long accessVersion() {
-        return group.accessVersion();
-    }
-
-    @Override
-    public List<Annotation> annotations(long mailboxId, String user) {
-        return reads.annotations(mailboxId, user);
-    }
-
-    @Override
-    public PublicMetadata publicMetadata() {
-        return publicReads.metadata();
-    }
-
-    @Override
-    public ReadMarks marks(long mailboxId, String reader) {
-        return publicReads.marks(mailboxId, reader);
-    }
-
-    @Override
-    public List<String> subscriptions(String user) {
-        return reads.subscriptions(user);
-    }
-
-    @Override
-    public boolean takesKeywords(long mailboxId) {
-        return reads.takesKeywords(mailboxId);
-    }
-
-    @Override
     public MailboxStatus status(long mailboxId) {
         return reads.status(mailboxId);
     }
@@ -265,21 +237,6 @@ public final class StoreService implements MailStore {
         return reads.messages(mailboxId, uids);
     }
 
-    @Override
-    public byte[][] summaries(long[] bodyIds) {
-        return summaries.get(bodyIds);
-    }
-
-    @Override
-    public void keepSummaries(SortedMap<Long, byte[]> made) {
-        summaries.keep(made);
-    }
-
-    @Override
-    public Optional<byte[]> urlKey(long mailboxId, String user) {
-        return reads.urlKey(mailboxId, user);
-    }
-
     long wallSeconds() {
         return wallMillis.getAsLong() / 1000;
     }
@@ -287,66 +244,6 @@ public final class StoreService implements MailStore {
     /// Whether more than the reserve is free on the disk.
     boolean hasRoom() {
         return space.health().isEmpty();
-    }
-
-    @Override
-    public Body body(long bodyId) {
-        return StoredBody.open(group, bodyId);
-    }
-
-    @Override
-    public LongFunction<Body> bodies(long[] bodyIds) {
-        return StoredBody.opener(group, bodyIds);
-    }
-
-    @Override
-    public List<KeptBody> keptBodies(long afterBodyId, int max) {
-        return reads.keptBodies(afterBodyId, max);
-    }
-
-    @Override
-    public String whereabouts(long bodyId) {
-        return reads.whereabouts(bodyId);
-    }
-
-    @Override
-    public SortedMap<String, String> memos(String table, String prefix, String from, int max) {
-        return reads.memos(table, prefix, from, max);
-    }
-
-    @Override
-    public boolean delivered(long mailboxId, String deliveryId) {
-        return reads.delivered(mailboxId, deliveryId);
-    }
-
-    @Override
-    public List<Queued> queued(long afterNumber, int max) {
-        return reads.queued(afterNumber, max);
-    }
-
-    @Override
-    public List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
-        return reads.deleted(user, fromDeletion, afterUid, max);
-    }
-
-    @Override
-    public Usage usage(String user) {
-        return reads.usage(user);
-    }
-
-    @Override
-    public Watch watch(long mailboxId, Runnable changed) {
-        return group.watchers().watchMailbox(mailboxId, changed);
-    }
-
-    @Override
-    public Watch watch(String user, Runnable changed) {
-        return group.watchers().watchUser(user, changed);
-    }
-
-    @Override
-    public Watch watch(Runnable applied) {
-        return group.watchers().watchAll(applied);
     }
 
     // ---- mutations

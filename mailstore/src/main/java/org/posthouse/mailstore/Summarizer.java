@@ -33,13 +33,13 @@ final class Summarizer {
 
     /// @return whether there may be more
     private boolean next() {
-        long[] bodies = store.keptBodies(lastBody, BODIES_AT_ONCE).stream()
+        long[] bodies = store.bodies().kept(lastBody, BODIES_AT_ONCE).stream()
                 .mapToLong(KeptBody::bodyId)
                 .toArray();
         if (bodies.length == 0) {
             return false;
         }
-        byte[][] kept = store.summaries(bodies);
+        byte[][] kept = store.summaries().get(bodies);
         SortedMap<Long, byte[]> made = new TreeMap<>();
         for (int i = 0; i < bodies.length; i++) {
             lastBody = bodies[i];
@@ -52,7 +52,7 @@ final class Summarizer {
                 }
             }
         }
-        store.keepSummaries(made);
+        store.summaries().keep(made);
         return bodies.length == BODIES_AT_ONCE;
     }
 }

@@ -2,7 +2,7 @@ package org.posthouse.mailstore;
 
 import java.io.IOException;
 
-/// How a service makes the summaries of bodies ([MailStore#summaries]), which are only bytes to the store.
+/// How a service makes the summaries of bodies ([Summaries]), which are only bytes to the store.
 public interface SummaryFormat {
     /// Whether one that was kept is as this release makes them.
     boolean current(byte[] summary);

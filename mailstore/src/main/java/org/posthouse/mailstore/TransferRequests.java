@@ -57,7 +57,7 @@ public final class TransferRequests {
                 case FOLDERS -> folders(store, in.text(), in.number(), out);
                 case SUBSCRIPTIONS ->
                     page(
-                            store.subscriptions(in.text()).stream()
+                            store.users().subscriptions(in.text()).stream()
                                     .skip(in.number())
                                     .toList(),
                             out,
@@ -124,7 +124,7 @@ public final class TransferRequests {
 
     private static void bodies(MailStore store, ByteReader in, ByteWriter out) {
         while (!in.atEnd() && out.length() < PAGE_BYTES) {
-            try (MailStore.Body body = store.body(in.number())) {
+            try (MailStore.Body body = store.bodies().open(in.number())) {
                 long offset = in.number();
                 byte[] bytes = new byte[Math.clamp(body.length() - offset, 0, PAGE_BYTES)];
                 if (bytes.length > 0 && body.read(offset, bytes, 0, bytes.length) != bytes.length) {
@@ -137,7 +137,7 @@ public final class TransferRequests {
 
     private static void memos(MailStore store, ByteReader in, ByteWriter out) {
         // In the index's order, which is not that of strings: the last key says where the next page begins.
-        var sorted = store.memos(in.text(), in.text(), in.text(), PAGE_ITEMS).entrySet().stream()
+        var sorted = store.memos().read(in.text(), in.text(), in.text(), PAGE_ITEMS).entrySet().stream()
                 .sorted(Comparator.comparing(memo -> memo.getKey().getBytes(UTF_8), Arrays::compareUnsigned))
                 .toList();
         page(sorted, out, memo -> out.text(memo.getKey()).text(memo.getValue()));

@@ -61,7 +61,7 @@ final class AccessActionsTest {
     @Test
     void rightsAreAddedTakenAndFound() {
         long box = at.create("box");
-        long before = at.store.accessVersion();
+        long before = at.store.metadata().accessVersion();
         assertThat(acl(box).of(USER, USER)).isEqualTo(Rights.ALL);
         assertThat(acl(box).of(BOB, USER)).isEqualTo(Rights.NONE);
         set(box, BOB, Change.REPLACE, "lr");
@@ -70,7 +70,7 @@ final class AccessActionsTest {
         assertThat(acl(box).of(BOB, USER).letters()).isEqualTo("lsi");
         assertThat(granted(BOB)).containsExactly("box");
         assertThat(granted(USER)).isEmpty();
-        assertThat(at.store.accessVersion()).isGreaterThan(before);
+        assertThat(at.store.metadata().accessVersion()).isGreaterThan(before);
         set(box, BOB, Change.REPLACE, "");
         assertThat(acl(box)).isEqualTo(Acl.NONE);
         assertThat(granted(BOB)).isEmpty();
@@ -104,12 +104,13 @@ final class AccessActionsTest {
         annotate(below, BOB, "/private/comment", "mine");
         at.run(new Action.Rename(USER, "top/a", "away"));
         assertThat(granted(BOB)).containsExactlyInAnyOrder("top", "away", "away/b");
-        assertThat(at.store.annotations(below, BOB)).containsExactly(new Annotation("/private/comment", "mine"));
+        assertThat(at.store.metadata().annotations(below, BOB))
+                .containsExactly(new Annotation("/private/comment", "mine"));
         at.run(new Action.Delete(USER, "away/b"));
         assertThat(granted(BOB)).containsExactlyInAnyOrder("top", "away");
-        assertThatThrownBy(() -> at.store.annotations(below, BOB)).isInstanceOf(StoreException.class);
+        assertThatThrownBy(() -> at.store.metadata().annotations(below, BOB)).isInstanceOf(StoreException.class);
         long again = at.create("away/b");
-        assertThat(at.store.annotations(again, BOB)).isEmpty();
+        assertThat(at.store.metadata().annotations(again, BOB)).isEmpty();
     }
 
     @Test
@@ -160,14 +161,15 @@ final class AccessActionsTest {
         annotate(box, BOB, "/private/comment", "his");
         annotate(box, BOB, "/shared/comment", "ours");
         annotate(0, USER, "/private/comment", "of the server");
-        assertThat(at.store.annotations(box, USER))
+        assertThat(at.store.metadata().annotations(box, USER))
                 .containsExactly(
                         new Annotation("/private/comment", "mine\u00ff"), new Annotation("/shared/comment", "ours"));
-        assertThat(at.store.annotations(box, BOB).getFirst().value()).isEqualTo("his");
-        assertThat(at.store.annotations(0, USER)).containsExactly(new Annotation("/private/comment", "of the server"));
+        assertThat(at.store.metadata().annotations(box, BOB).getFirst().value()).isEqualTo("his");
+        assertThat(at.store.metadata().annotations(0, USER))
+                .containsExactly(new Annotation("/private/comment", "of the server"));
         annotate(box, USER, "/private/comment", null);
         annotate(box, USER, "/private/specialuse", "\\Sent");
-        assertThat(at.store.annotations(box, USER))
+        assertThat(at.store.metadata().annotations(box, USER))
                 .containsExactly(
                         new Annotation("/private/specialuse", "\\Sent"), new Annotation("/shared/comment", "ours"));
         assertThat(at.store.mailbox(box).orElseThrow().specialUse()).isEqualTo("\\Sent");
@@ -191,7 +193,7 @@ final class AccessActionsTest {
         annotate(0, USER, "/private/vendor/x/7", "other");
         at.run(new Action.Annotate(
                 0, USER, List.of(new Annotation("/private/vendor/x/1", null), new Annotation("/private/c", "x"))));
-        assertThat(at.store.annotations(0, USER)).hasSize(101);
+        assertThat(at.store.metadata().annotations(0, USER)).hasSize(101);
     }
 
     @Test
@@ -203,7 +205,8 @@ final class AccessActionsTest {
         Mailbox kept = at.store.mailbox(USER, "Kept").orElseThrow();
         assertThat(kept.acl()).isEqualTo(Acl.NONE);
         assertThat(granted(BOB)).containsExactly("INBOX");
-        assertThat(at.store.annotations(kept.id(), USER)).isEqualTo(at.store.annotations(inbox, USER));
+        assertThat(at.store.metadata().annotations(kept.id(), USER))
+                .isEqualTo(at.store.metadata().annotations(inbox, USER));
     }
 
     @Test

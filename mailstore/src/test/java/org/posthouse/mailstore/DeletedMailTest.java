@@ -85,7 +85,7 @@ final class DeletedMailTest {
     }
 
     private int bodies() {
-        return at.store.keptBodies(0, 10_000).size();
+        return at.store.bodies().kept(0, 10_000).size();
     }
 
     @Test
@@ -98,7 +98,7 @@ final class DeletedMailTest {
         at.run(new Action.Delete(USER, "New"));
         expunged("INBOX", "c");
         minutes(178);
-        assertThat(at.store.usage(USER).bytes()).isZero();
+        assertThat(at.store.users().usage(USER).bytes()).isZero();
         assertThat(listed()).containsExactly("INBOX:c", "New/Plans:b", "New/Plans:a");
 
         var below = new DeletedMail.Filter("new", 0, "", Set.of());
@@ -271,7 +271,7 @@ final class DeletedMailTest {
         at.create("Secret");
         append("Secret", "old");
         at.run(new Action.Delete(USER, "Secret"));
-        DeletedRow old = at.store.deleted(USER, Long.MAX_VALUE, 0, 1).getFirst();
+        DeletedRow old = at.store.users().deleted(USER, Long.MAX_VALUE, 0, 1).getFirst();
         at.run(new Action.DropUser(USER));
         expunged("INBOX", "new");
         assertThat(listed()).containsExactly("INBOX:new");

@@ -93,7 +93,7 @@ final class HousekeepingTest {
         assertThat(at.bytes(bodyId)).hasSize(3);
         minutes(5);
         assertThat(at.store.message(inbox, 1)).isEmpty();
-        assertThatThrownBy(() -> at.store.body(bodyId))
+        assertThatThrownBy(() -> at.store.bodies().open(bodyId))
                 .isInstanceOfSatisfying(
                         StoreException.class, e -> assertThat(e.kind()).isEqualTo(Kind.GONE));
         assertThat(at.store.changes(inbox, since).expunged()).hasSize(1);
@@ -229,10 +229,10 @@ final class HousekeepingTest {
         long inbox = at.inbox().id();
         UidSet most = UidSet.ofRanges(java.util.List.of(new long[] {1, 44}, new long[] {46, 90}));
         MailStore.Body open =
-                at.store.body(at.store.message(inbox, 10).orElseThrow().bodyId());
+                at.store.bodies().open(at.store.message(inbox, 10).orElseThrow().bodyId());
         long gone = at.store.message(inbox, 11).orElseThrow().bodyId();
         long moved = at.store.message(inbox, 45).orElseThrow().bodyId();
-        LongFunction<MailStore.Body> lookedUpBefore = at.store.bodies(new long[] {gone, moved});
+        LongFunction<MailStore.Body> lookedUpBefore = at.store.bodies().opener(new long[] {gone, moved});
         at.store(inbox, most, Change.ADD, "\\Deleted");
         at.run(new Action.Expunge(inbox, most));
         long before = segmentBytes();
@@ -288,7 +288,7 @@ final class HousekeepingTest {
         assertThat(housekeeping.scrubRounds()).isPositive();
         assertThat(corrupt).isEmpty();
         damageSecond();
-        assertThatThrownBy(() -> at.store.body(damaged))
+        assertThatThrownBy(() -> at.store.bodies().open(damaged))
                 .isInstanceOfSatisfying(
                         StoreException.class, e -> assertThat(e.kind()).isEqualTo(Kind.CORRUPT));
         assertThat(corrupt).containsExactly(damaged);

@@ -32,7 +32,7 @@ final class KeptBodiesTest {
     }
 
     private List<Long> after(long body, int max) {
-        return at.store.keptBodies(body, max).stream().map(KeptBody::bodyId).toList();
+        return at.store.bodies().kept(body, max).stream().map(KeptBody::bodyId).toList();
     }
 
     @Test
@@ -48,7 +48,7 @@ final class KeptBodiesTest {
         assertThat(after(all.get(1), 2)).isEqualTo(all.subList(2, 4));
         assertThat(after(all.getLast(), 2)).isEmpty();
         byte[] first = "message 0".getBytes(StandardCharsets.US_ASCII);
-        assertThat(at.store.keptBodies(0, 1))
+        assertThat(at.store.bodies().kept(0, 1))
                 .containsExactly(new KeptBody(all.getFirst(), first.length, Hashes.crc32c(first)));
     }
 
@@ -69,7 +69,7 @@ final class KeptBodiesTest {
     @Test
     void aWatcherOfEverythingIsWokenUntilItIsClosed() {
         AtomicInteger woken = new AtomicInteger();
-        try (MailStore.Watch _ = at.store.watch(woken::incrementAndGet)) {
+        try (MailStore.Watch _ = at.store.watches().all(woken::incrementAndGet)) {
             long _ = at.deliver("one");
             assertThat(woken).hasPositiveValue();
         }

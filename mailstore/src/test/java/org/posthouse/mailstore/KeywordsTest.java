@@ -51,10 +51,10 @@ class KeywordsTest {
         at.store(inbox, FIRST, Change.ADD, keywords("k", 250));
         assertThat(shown(inbox, 1)).hasSize(250).contains("k0", "k57", "k58", "k249");
         assertThat(at.store.view(inbox).flags(0).keywords()).isEqualTo(shown(inbox, 1));
-        assertThat(at.store.takesKeywords(inbox)).isFalse();
+        assertThat(at.store.metadata().takesKeywords(inbox)).isFalse();
         assertThatThrownBy(() -> at.store(inbox, FIRST, Change.ADD, "new")).hasMessageContaining("250 different");
         at.store(inbox, FIRST, Change.REMOVE, "k7", "k200");
-        assertThat(at.store.takesKeywords(inbox)).isTrue();
+        assertThat(at.store.metadata().takesKeywords(inbox)).isTrue();
         at.store(inbox, FIRST, Change.ADD, "new", "newer");
         assertThat(shown(inbox, 1)).hasSize(250).contains("new", "newer").doesNotContain("k7", "k200");
     }
@@ -139,13 +139,13 @@ class KeywordsTest {
             execute(store, new Action.Create(StoreFixture.USER, "50% off", ""), "wildcards");
             execute(store, adding(mailbox, keywords("k", 59)), "58 different");
             execute(store, adding(mailbox, keywords("k", 58)), "");
-            assertThat(store.takesKeywords(mailbox)).isFalse();
+            assertThat(store.metadata().takesKeywords(mailbox)).isFalse();
             assertThat(group.meta().encode()[0]).isEqualTo((byte) Meta.FORMAT);
 
             store.raise().join();
             store.raise().join();
             assertThat(Meta.decode(group.meta().encode()).level).isEqualTo(Meta.LEVEL);
-            assertThat(store.takesKeywords(mailbox)).isTrue();
+            assertThat(store.metadata().takesKeywords(mailbox)).isTrue();
             execute(store, adding(mailbox, keywords("m", 192)), "");
             execute(store, new Action.Create(StoreFixture.USER, "50% off", ""), "");
         }

@@ -46,7 +46,7 @@ final class MailboxActionsTest {
         assertThat(names()).containsExactly("INBOX");
         assertThat(at.store.mailbox(USER, "InBoX")).contains(inbox);
         assertThat(at.store.mailbox(inbox.id())).contains(inbox);
-        assertThat(at.store.usage("nobody@example.org")).isEqualTo(new Usage(0, 0));
+        assertThat(at.store.users().usage("nobody@example.org")).isEqualTo(new Usage(0, 0));
     }
 
     @Test
@@ -109,7 +109,7 @@ final class MailboxActionsTest {
         at.run(new Action.Delete(USER, "Old/child"));
         at.run(new Action.Delete(USER, "Old"));
         assertThat(names()).containsExactly("INBOX");
-        assertThat(at.store.usage(USER)).isEqualTo(new Usage(0, 0));
+        assertThat(at.store.users().usage(USER)).isEqualTo(new Usage(0, 0));
         assertThat(at.store.mailbox(id)).isEmpty();
         assertThatThrownBy(() -> at.store.view(id)).isInstanceOf(StoreException.class);
         assertThat(at.bytes(bodyId)).isEqualTo("text".getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -142,7 +142,7 @@ final class MailboxActionsTest {
         assertThat(at.store.status(inbox).uidNext()).isEqualTo(3);
         long kept = at.store.mailbox(USER, "Kept").orElseThrow().id();
         assertThat(at.text(kept, 2)).isEqualTo("two");
-        assertThat(at.store.usage(USER)).isEqualTo(new Usage(2, 6));
+        assertThat(at.store.users().usage(USER)).isEqualTo(new Usage(2, 6));
     }
 
     @Test
@@ -151,11 +151,11 @@ final class MailboxActionsTest {
         at.run(new Action.Subscribe(USER, "zebra", true));
         at.run(new Action.Subscribe(USER, "a", true));
         at.run(new Action.Subscribe(USER, "a", true));
-        assertThat(at.store.subscriptions(USER)).containsExactly("a", "zebra");
+        assertThat(at.store.users().subscriptions(USER)).containsExactly("a", "zebra");
         assertThat(at.store.mailbox(USER, "a").orElseThrow().subscribed()).isTrue();
         at.run(new Action.Delete(USER, "a"));
-        assertThat(at.store.subscriptions(USER)).containsExactly("a", "zebra");
+        assertThat(at.store.users().subscriptions(USER)).containsExactly("a", "zebra");
         at.run(new Action.Subscribe(USER, "a", false));
-        assertThat(at.store.subscriptions(USER)).containsExactly("zebra");
+        assertThat(at.store.users().subscriptions(USER)).containsExactly("zebra");
     }
 }

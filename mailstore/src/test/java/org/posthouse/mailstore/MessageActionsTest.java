@@ -56,7 +56,7 @@ final class MessageActionsTest {
         assertThat(row.zoneMinutes()).isEqualTo(60);
         assertThat(row.expungedModSeq()).isZero();
         assertThat(at.text(inbox.id(), 1)).isEqualTo("Subject: one\r\n\r\nbody one");
-        assertThat(at.store.usage(StoreFixture.USER)).isEqualTo(new Usage(1, 24));
+        assertThat(at.store.users().usage(StoreFixture.USER)).isEqualTo(new Usage(1, 24));
     }
 
     @Test
@@ -169,7 +169,7 @@ final class MessageActionsTest {
         assertThat(moved.from()).containsExactly(2L);
         assertThat(moved.to()).containsExactly(3L);
         assertThat(at.store.status(inbox).messages()).isEqualTo(1);
-        assertThat(at.store.usage(StoreFixture.USER)).isEqualTo(new Usage(4, 12));
+        assertThat(at.store.users().usage(StoreFixture.USER)).isEqualTo(new Usage(4, 12));
     }
 
     @Test
@@ -218,7 +218,7 @@ final class MessageActionsTest {
         long inbox = at.inbox().id();
         AtomicInteger heard = new AtomicInteger();
         List<Long> seen = new ArrayList<>();
-        try (MailStore.Watch _ = at.store.watch(inbox, () -> {
+        try (MailStore.Watch _ = at.store.watches().mailbox(inbox, () -> {
             heard.incrementAndGet();
             seen.add(at.store.status(inbox).messages());
         })) {
@@ -234,7 +234,7 @@ final class MessageActionsTest {
     @Test
     void watchersOfAUserHearOfAllThatIsHis() {
         AtomicInteger heard = new AtomicInteger();
-        try (MailStore.Watch _ = at.store.watch(StoreFixture.USER, heard::incrementAndGet)) {
+        try (MailStore.Watch _ = at.store.watches().user(StoreFixture.USER, heard::incrementAndGet)) {
             at.deliver("a");
             int afterMail = heard.get();
             assertThat(afterMail).isPositive();
@@ -256,9 +256,9 @@ final class MessageActionsTest {
         AtomicInteger heard = new AtomicInteger();
         AtomicInteger anyone = new AtomicInteger();
         AtomicInteger server = new AtomicInteger();
-        try (MailStore.Watch _ = at.store.watch(guest, heard::incrementAndGet);
-                MailStore.Watch _ = at.store.watch(Acl.ANYONE, anyone::incrementAndGet);
-                MailStore.Watch _ = at.store.watch(0, server::incrementAndGet)) {
+        try (MailStore.Watch _ = at.store.watches().user(guest, heard::incrementAndGet);
+                MailStore.Watch _ = at.store.watches().user(Acl.ANYONE, anyone::incrementAndGet);
+                MailStore.Watch _ = at.store.watches().mailbox(0, server::incrementAndGet)) {
             at.deliver("a");
             assertThat(heard).hasValue(0);
             at.run(new Action.SetAcl(inbox, guest, Change.REPLACE, Rights.ALL));
@@ -299,7 +299,7 @@ final class MessageActionsTest {
                 StoreFixture.stamp(1)));
         long bodyId = at.store.message(at.inbox().id(), 1).orElseThrow().bodyId();
         assertThat(at.bytes(bodyId)).isEqualTo(bytes);
-        try (MailStore.Body open = at.store.body(bodyId)) {
+        try (MailStore.Body open = at.store.bodies().open(bodyId)) {
             byte[] part = open.stream(Limits.INLINE_BYTES_MAX - 10, 20).readAllBytes();
             assertThat(part)
                     .isEqualTo(java.util.Arrays.copyOfRange(

@@ -131,7 +131,7 @@ final class ModelTest {
             assertThat(mailboxes.stream().map(Mailbox::name))
                     .as(when)
                     .containsExactlyInAnyOrderElementsOf(model.user(user).keySet());
-            assertThat(at.store.subscriptions(user))
+            assertThat(at.store.users().subscriptions(user))
                     .as(when)
                     .containsExactlyInAnyOrderElementsOf(model.subscriptions.getOrDefault(user, Set.of()));
             long messages = 0;
@@ -142,7 +142,7 @@ final class ModelTest {
                 messages += box.messages.size();
                 bytes += box.messages.stream().mapToLong(m -> m.size).sum();
             }
-            assertThat(at.store.usage(user)).as(when).isEqualTo(new Usage(messages, bytes));
+            assertThat(at.store.users().usage(user)).as(when).isEqualTo(new Usage(messages, bytes));
         }
     }
 

@@ -57,10 +57,11 @@ final class PublicFolderRowsTest {
             }
             assertThat(at.store.status(kept).messages()).isEqualTo(1);
             assertThat(at.store.status(folder).messages()).isEqualTo(2);
-            assertThat(at.store.deleted(Mailbox.PUBLIC, Long.MAX_VALUE, 0, 999)).hasSize(300);
+            assertThat(at.store.users().deleted(Mailbox.PUBLIC, Long.MAX_VALUE, 0, 999))
+                    .hasSize(300);
 
             read(at, USER, folder, UidSet.of(302));
-            assertThat(at.store.marks(folder, USER).seen()).isEqualTo(UidSet.range(301, 302));
+            assertThat(at.store.metadata().marks(folder, USER).seen()).isEqualTo(UidSet.range(301, 302));
             at.run(new Action.DropUser(USER));
             assertThat(at.group.index().any(Keys.marks(folder, USER))).isFalse();
             assertThat(at.group.index().any(new byte[] {Keys.MARKS})).isTrue();
@@ -79,7 +80,7 @@ final class PublicFolderRowsTest {
         try (StoreFixture at = new StoreFixture(dir)) {
             long own = at.inbox().id();
             recover(at, 0);
-            assertThat(at.store.memos(ArticleNumbers.TABLE, "", "", 9)).isEmpty();
+            assertThat(at.store.memos().read(ArticleNumbers.TABLE, "", "", 9)).isEmpty();
             long folder = add(at, "News", 2, 0);
             at.run(new Action.Remember(ArticleNumbers.TABLE, new TreeMap<>(Map.of("firm.left", "5000000"))));
             assertThat(at.store.view(folder).uidNext()).isEqualTo(3);

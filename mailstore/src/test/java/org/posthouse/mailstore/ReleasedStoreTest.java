@@ -61,17 +61,18 @@ class ReleasedStoreTest {
         unpack("32d7be4");
         try (StoreFixture at = new StoreFixture(folder)) {
             assertQueuedWithANote(at);
-            Queued second = at.store.queued(0, 9).getLast();
+            Queued second = at.store.deliveries().queued(0, 9).getLast();
             assertThat(second.attributes()).isEqualTo(Attributes.NONE.with(Attributes.REQUIRE_TLS));
             assertThat(second.onward().getFirst().attributes().get("notify")).contains("SUCCESS");
             assertThat(SendCounts.of(at.store, "ann@example.org", second.stamp()))
                     .isEqualTo(3);
-            assertThat(at.store.memos("mta-sts", "", "", 9).get("far.example")).endsWith("max_age: 604800");
+            assertThat(at.store.memos().read("mta-sts", "", "", 9).get("far.example"))
+                    .endsWith("max_age: 604800");
         }
     }
 
     private static void assertQueuedWithANote(StoreFixture at) {
-        Queued first = at.store.queued(0, 1).getFirst();
+        Queued first = at.store.deliveries().queued(0, 1).getFirst();
         assertThat(first.sender()).isEqualTo("ann@example.org");
         assertThat(first.onward()).containsExactly(new Action.Onward("A@far.example", "a@far.example"));
         assertThat(first.notes().unanswered()).containsExactly("a@far.example");

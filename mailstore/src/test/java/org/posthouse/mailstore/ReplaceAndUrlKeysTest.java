@@ -98,7 +98,7 @@ final class ReplaceAndUrlKeysTest {
         run(1, append("INBOX", "draft one"));
         refused(Kind.NO_SUCH_MAILBOX, 2, new Action.Replace(inbox().id(), 1, append("nowhere", "draft two")));
         assertThat(store.view(inbox().id()).size()).isEqualTo(1);
-        assertThat(store.usage(StoreFixture.USER)).isEqualTo(new Usage(1, 9));
+        assertThat(store.users().usage(StoreFixture.USER)).isEqualTo(new Usage(1, 9));
     }
 
     @Test
@@ -146,10 +146,10 @@ final class ReplaceAndUrlKeysTest {
         assertThat(run(1, new Action.MakeUrlKey(inbox, StoreFixture.USER, new byte[] {8}))
                         .key())
                 .isEqualTo(first);
-        assertThat(store.urlKey(inbox, StoreFixture.USER).orElseThrow()).isEqualTo(first);
-        assertThat(store.urlKey(inbox, "other@example.org")).isEmpty();
+        assertThat(store.users().urlKey(inbox, StoreFixture.USER).orElseThrow()).isEqualTo(first);
+        assertThat(store.users().urlKey(inbox, "other@example.org")).isEmpty();
         run(3, new Action.DropUrlKeys(UidSet.range(inbox, inbox + 3), StoreFixture.USER));
-        assertThat(store.urlKey(inbox, StoreFixture.USER)).isEmpty();
+        assertThat(store.users().urlKey(inbox, StoreFixture.USER)).isEmpty();
         refused(Kind.REFUSED, 4, new Action.MakeUrlKey(inbox, StoreFixture.USER, new byte[0]));
         replayed();
     }

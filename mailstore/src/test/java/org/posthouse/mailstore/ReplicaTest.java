@@ -46,7 +46,7 @@ final class ReplicaTest {
             for (Mailbox mailbox : reads.mailboxes(user)) {
                 MailboxView view = reads.view(mailbox.id());
                 found.put(mailbox + " " + reads.status(mailbox.id()), view.size());
-                List<Annotation> annotations = reads.annotations(mailbox.id(), user);
+                List<Annotation> annotations = new Metadata(StoreSource.of(group)).annotations(mailbox.id(), user);
                 found.put(mailbox.id() + " " + annotations, annotations.size());
                 found.put(user + " is granted " + reads.grantedTo(user), 0);
                 for (int i = 0; i < view.size(); i++) {

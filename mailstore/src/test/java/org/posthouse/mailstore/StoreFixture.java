@@ -101,7 +101,7 @@ final class StoreFixture implements AutoCloseable {
     }
 
     byte[] bytes(long bodyId) {
-        try (MailStore.Body body = store.body(bodyId)) {
+        try (MailStore.Body body = store.bodies().open(bodyId)) {
             byte[] bytes = new byte[(int) body.length()];
             if (body.read(0, bytes, 0, bytes.length) != bytes.length) {
                 throw new AssertionError("body " + bodyId + " ends early");

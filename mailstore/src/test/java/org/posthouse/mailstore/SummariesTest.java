@@ -36,11 +36,11 @@ final class SummariesTest {
     }
 
     private void keep(long body, byte[] summary) {
-        at.store.keepSummaries(new TreeMap<>(java.util.Map.of(body, summary)));
+        at.store.summaries().keep(new TreeMap<>(java.util.Map.of(body, summary)));
     }
 
     private byte[] kept(long body) {
-        return at.store.summaries(new long[] {body})[0];
+        return at.store.summaries().get(new long[] {body})[0];
     }
 
     @Test
@@ -49,7 +49,8 @@ final class SummariesTest {
         long two = bodyOf(at.deliver("two"));
         Digest before = at.group.digests().getLast();
         keep(two, new byte[] {2, 2});
-        assertThat(at.store.summaries(new long[] {two, one, two})).isDeepEqualTo(new byte[][] {{2, 2}, null, {2, 2}});
+        assertThat(at.store.summaries().get(new long[] {two, one, two}))
+                .isDeepEqualTo(new byte[][] {{2, 2}, null, {2, 2}});
         assertThat(at.group.digests().getLast()).isEqualTo(before);
         at.close();
         at = new StoreFixture(folder);
@@ -82,7 +83,7 @@ final class SummariesTest {
         try (Housekeeping housekeeping = new Housekeeping(at.store)) {
             housekeeping.work(0, true);
         }
-        assertThat(at.store.summaries(bodies)).isDeepEqualTo(new byte[][] {{2, 0}, {2, 'o'}, null, {2, 'n'}});
+        assertThat(at.store.summaries().get(bodies)).isDeepEqualTo(new byte[][] {{2, 0}, {2, 'o'}, null, {2, 'n'}});
     }
 
     @Test
@@ -91,7 +92,7 @@ final class SummariesTest {
         for (int i = 0; i < 150; i++) {
             made.put(bodyOf(at.deliver("message " + i)), new byte[] {(byte) i});
         }
-        at.store.keepSummaries(made);
+        at.store.summaries().keep(made);
         made.forEach((body, summary) -> assertThat(kept(body)).isEqualTo(summary));
     }
 
@@ -104,13 +105,13 @@ final class SummariesTest {
                 made.put(body, new byte[] {(byte) i, 1});
             }
         }
-        at.store.keepSummaries(made);
+        at.store.summaries().keep(made);
         long first = made.firstKey() - 1;
         long last = made.lastKey() + 5; // behind the end of the table
         for (int step : new int[] {1, 2, 5, 50}) { // close to each other, and far
             long[] bodies = LongStream.iterate(first, body -> body <= last, body -> body + step)
                     .toArray();
-            byte[][] found = at.store.summaries(bodies);
+            byte[][] found = at.store.summaries().get(bodies);
             for (int i = 0; i < bodies.length; i++) {
                 assertThat(found[i]).isEqualTo(kept(bodies[i]));
             }
@@ -121,7 +122,7 @@ final class SummariesTest {
     void oneOfABodyThatIsNotThereOrTooLongIsLeftOut() {
         long body = bodyOf(at.deliver("one"));
         keep(body + 1_000, new byte[] {1});
-        keep(body, new byte[MailStore.SUMMARY_BYTES_MAX + 1]);
+        keep(body, new byte[Summaries.BYTES_MAX + 1]);
         assertThat(kept(body + 1_000)).isNull();
         assertThat(kept(body)).isNull();
     }

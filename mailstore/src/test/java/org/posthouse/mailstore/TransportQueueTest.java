@@ -49,7 +49,7 @@ class TransportQueueTest {
     }
 
     private List<Queued> queue() {
-        return at.store.queued(0, 100);
+        return at.store.deliveries().queued(0, 100);
     }
 
     private void passed(Queued message, String... users) {
@@ -207,7 +207,7 @@ class TransportQueueTest {
             assertThatThrownBy(() -> former.run(attributed(Attributes.NONE.with(Attributes.REQUIRE_TLS))))
                     .hasMessageContaining("earlier release");
             former.run(attributed(Attributes.NONE.with("envid", "x")));
-            Queued queued = former.store.queued(0, 1).getFirst();
+            Queued queued = former.store.deliveries().queued(0, 1).getFirst();
             assertThat(queued.attributes()).isEqualTo(Attributes.NONE);
             assertThat(queued.onward()).containsExactly(CID, DAN);
         }

@@ -51,8 +51,8 @@ final class UserActionsTest {
         at.run(new Action.SetAcl(work, ANN, Action.Change.REPLACE, Rights.of("lr")));
 
         twice(new Action.DropUser(BOB));
-        assertThat(at.store.usage(BOB)).isEqualTo(new Usage(0, 0));
-        assertThat(at.store.subscriptions(BOB)).isEmpty();
+        assertThat(at.store.users().usage(BOB)).isEqualTo(new Usage(0, 0));
+        assertThat(at.store.users().subscriptions(BOB)).isEmpty();
         assertThat(at.store.grantedTo(ANN)).isEmpty();
         assertThat(at.store.grantedTo(BOB)).isEmpty();
         assertThat(at.store.mailbox(anns).orElseThrow().acl()).isEqualTo(Acl.NONE);
@@ -77,8 +77,8 @@ final class UserActionsTest {
         assertThat(at.text(inbox, uid)).isEqualTo("for bob");
         assertThat(at.store.mailbox(ANN, "bob 2/Sent").orElseThrow().specialUse())
                 .isEmpty();
-        assertThat(at.store.usage(ANN).messages()).isEqualTo(1);
-        assertThat(at.store.usage(BOB)).isEqualTo(new Usage(0, 0));
+        assertThat(at.store.users().usage(ANN).messages()).isEqualTo(1);
+        assertThat(at.store.users().usage(BOB)).isEqualTo(new Usage(0, 0));
         assertThat(names(BOB)).as("of somebody new").containsExactly("INBOX");
     }
 

@@ -96,7 +96,7 @@ class UserMailTest {
             mail.writer(ImportFolder.named("INBOX").replacing()).finish();
             assertThat(at.inbox().uidValidity()).isGreaterThan(before);
             assertThat(mail.folders()).extracting(UserMail.Folder::messages).containsExactly(0L, 0L);
-            assertThat(at.store.usage(USER).bytes()).isZero();
+            assertThat(at.store.users().usage(USER).bytes()).isZero();
             assertThat(at.store.view(at.inbox().id()).uidNext()).isEqualTo(1);
             mail.writer(ImportFolder.named("INBOX").uids(0, 50)).finish();
             assertThat(at.store.view(at.inbox().id()).uidNext()).isEqualTo(50);

@@ -108,7 +108,7 @@ final class ImportJob {
                 case MOVE_IN -> moveIn();
                 case MOVE_BACK -> moveBack();
             }
-            if (user.quotaBytes() > 0 && store.usage(user.address()).bytes() > user.quotaBytes()) {
+            if (user.quotaBytes() > 0 && store.users().usage(user.address()).bytes() > user.quotaBytes()) {
                 progress.note("The mailbox is over its quota, so new mail is refused; see 'posthouse user quota'.");
             }
             report = progress.report(account.request(), progress.hasProblems() ? State.INCOMPLETE : State.DONE, "");

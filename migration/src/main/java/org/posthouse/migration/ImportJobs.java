@@ -172,7 +172,7 @@ public final class ImportJobs {
         if (lanes.getOrDefault(lane, 0) >= one.connections) {
             return;
         }
-        Usage usage = store.usage(one.user.address());
+        Usage usage = store.users().usage(one.user.address());
         if (!asked && entry.stage() != Stage.MOVED_IN && usage.equals(one.forwarded)) {
             one.due = clock.instant().plus(SOON);
             return;

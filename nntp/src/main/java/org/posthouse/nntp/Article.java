@@ -68,7 +68,7 @@ final class Article implements AutoCloseable {
     /// @param pathName the server's name in Path
     /// @param group the newsgroup that the row's folder is
     static Article open(MailStore store, String pathName, String group, MessageRow row) {
-        return of(store.body(row.bodyId()), pathName, group, row, _ -> "");
+        return of(store.bodies().open(row.bodyId()), pathName, group, row, _ -> "");
     }
 
     /// The same of a body that is open, and is the article's to close.

@@ -101,7 +101,8 @@ final class ArticleHistory {
         catchUp();
         write();
         String due = age(cutOff.plus(NewArticle.AHEAD_MAX));
-        Set<String> old = store.memos(TABLE, AGE, AGE, BATCH_MAX).headMap(due).keySet();
+        Set<String> old =
+                store.memos().read(TABLE, AGE, AGE, BATCH_MAX).headMap(due).keySet();
         for (String key : old) {
             String messageId = key.substring(due.length());
             List<Place> places = places(messageId);
@@ -136,7 +137,7 @@ final class ArticleHistory {
     }
 
     private void follow() {
-        PublicMetadata now = store.publicMetadata();
+        PublicMetadata now = store.metadata().ofPublicFolders();
         if (now.equals(metadata)) {
             return;
         }
@@ -145,7 +146,10 @@ final class ArticleHistory {
         for (var folder : new PublicFolders(store).all()) {
             long id = folder.id();
             if (!folder.settings().newsgroup().isEmpty()) {
-                followed.put(id, new Followed(folder.settings().newsgroup(), store.watch(id, () -> changed.add(id))));
+                followed.put(
+                        id,
+                        new Followed(
+                                folder.settings().newsgroup(), store.watches().mailbox(id, () -> changed.add(id))));
                 changed.add(id);
             }
             left.remove(id);
@@ -216,7 +220,7 @@ final class ArticleHistory {
     private Optional<String> memo(String key) {
         String text = unwritten.containsKey(key)
                 ? unwritten.get(key)
-                : store.memos(TABLE, key, key, 1).get(key);
+                : store.memos().read(TABLE, key, key, 1).get(key);
         return Optional.ofNullable(text).filter(kept -> !kept.isEmpty());
     }
 

@@ -31,7 +31,7 @@ record ArticleSeal(MailStore store) {
 
     /// The line that follows these fields.
     String of(String fields) {
-        SortedMap<String, String> keys = store.memos(TABLE, "", "", 1);
+        SortedMap<String, String> keys = store.memos().read(TABLE, "", "", 1);
         if (keys.isEmpty()) {
             keys = new TreeMap<>(Map.of(
                     UUID.randomUUID().toString().substring(0, 8),
@@ -48,7 +48,7 @@ record ArticleSeal(MailStore store) {
             return false;
         }
         String[] words = header.value(last).split(" ");
-        String key = store.memos(TABLE, words[0], words[0], 1).get(words[0]);
+        String key = store.memos().read(TABLE, words[0], words[0], 1).get(words[0]);
         return key != null
                 && MessageDigest.isEqual(
                         Octets.bytes(words[1]),

@@ -54,14 +54,14 @@ record Articles(NewsSession session, Newsgroup group) {
     }
 
     Article open(MessageRow row) {
-        return open(store().body(row.bodyId()), row);
+        return open(store().bodies().open(row.bodyId()), row);
     }
 
     /// In the order of their numbers; one that goes meanwhile is left out.
     void read(UidSet numbers, Reader reader) throws IOException {
         List<MessageRow> rows = store().messages(group.id(), numbers);
-        LongFunction<MailStore.Body> bodies =
-                store().bodies(rows.stream().mapToLong(MessageRow::bodyId).toArray());
+        LongFunction<MailStore.Body> bodies = store().bodies()
+                .opener(rows.stream().mapToLong(MessageRow::bodyId).toArray());
         for (MessageRow row : rows) {
             try (Article article = open(bodies.apply(row.bodyId()), row)) {
                 reader.read(article);

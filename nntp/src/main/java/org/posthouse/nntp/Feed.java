@@ -106,7 +106,7 @@ final class Feed {
 
     private void run() {
         Duration backOff = BACK_OFF_FIRST;
-        try (MailStore.Watch _ = store.watch(Mailbox.PUBLIC, () -> changed.set(true))) {
+        try (MailStore.Watch _ = store.watches().user(Mailbox.PUBLIC, () -> changed.set(true))) {
             for (Duration pause = Duration.ZERO; !ended.await(pause.toMillis(), TimeUnit.MILLISECONDS); ) {
                 try {
                     pause = round() ? Duration.ZERO : GATHER;

@@ -37,7 +37,7 @@ record FeedProgress(MailStore store, Peer peer) {
 
     private String memo(long mailboxId) {
         String key = prefix() + mailboxId;
-        return store.memos(TABLE, key, key, 1).get(key);
+        return store.memos().read(TABLE, key, key, 1).get(key);
     }
 
     /// The last UID from before the feed began.
@@ -81,7 +81,7 @@ record FeedProgress(MailStore store, Peer peer) {
     }
 
     private SortedMap<String, String> some() {
-        return new TreeMap<>(store.memos(TABLE, prefix(), prefix(), BATCH_MAX));
+        return new TreeMap<>(store.memos().read(TABLE, prefix(), prefix(), BATCH_MAX));
     }
 
     private String prefix() {

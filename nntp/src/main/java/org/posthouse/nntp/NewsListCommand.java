@@ -54,7 +54,7 @@ final class NewsListCommand {
     /// With which a new reader begins (RFC 6048 section 2.6): the folders that its user has subscribed to.
     private static void subscriptions(NewsSession session, NewsArguments in) throws IOException {
         String prefix = new PublicFolders(session.store()).prefix(session.user());
-        Set<String> subscribed = Set.copyOf(session.store().subscriptions(session.user()));
+        Set<String> subscribed = Set.copyOf(session.store().users().subscriptions(session.user()));
         groups(session, in, group -> subscribed.contains(prefix + group.folder().name()), Newsgroup::name);
     }
 

@@ -99,7 +99,7 @@ record Exchange(TestNews news) {
     }
 
     private String text(MessageRow row) {
-        try (MailStore.Body body = news.store.body(row.bodyId())) {
+        try (MailStore.Body body = news.store.bodies().open(row.bodyId())) {
             return new String(body.stream(0, body.length()).readAllBytes(), ISO_8859_1);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

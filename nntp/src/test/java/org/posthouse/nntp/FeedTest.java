@@ -255,7 +255,7 @@ class FeedTest {
             String key = group.name() + " ";
             Wait.until(
                     "its progress is gone",
-                    () -> news.store.memos("news-feeds", key, key, 1).isEmpty());
+                    () -> news.store.memos().read("news-feeds", key, key, 1).isEmpty());
         } finally {
             all.end();
         }

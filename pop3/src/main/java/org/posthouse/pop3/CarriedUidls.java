@@ -31,7 +31,7 @@ final class CarriedUidls {
         this.store = store;
         this.mailboxId = mailboxId;
         this.user = user;
-        this.entries = store.annotations(mailboxId, user).stream()
+        this.entries = store.metadata().annotations(mailboxId, user).stream()
                 .filter(each -> each.entry().startsWith(ENTRIES))
                 .toList();
     }

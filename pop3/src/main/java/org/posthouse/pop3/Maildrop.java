@@ -51,7 +51,7 @@ final class Maildrop {
         this.moment = new Moment(mailboxId, modSeq, uidNext, listing.count(), listing.bytes(), carried.hash());
         this.deleted = new Marks(FIRST_SLOT, listing.count());
         this.retrieved = new Marks(FIRST_SLOT + Marks.SLOTS, listing.count());
-        this.bodies = store::body;
+        this.bodies = store.bodies()::open;
     }
 
     static long inbox(MailStore store, String user) {
@@ -135,7 +135,7 @@ final class Maildrop {
     MailStore.Body body(int at) {
         if (at == opened + 1 && (at >= lookedUpTo || at < lookedUpTo - BODIES_AT_ONCE)) {
             lookedUpTo = Math.min(at + BODIES_AT_ONCE, listing.count());
-            bodies = store.bodies(listing.bodyIds(at, lookedUpTo));
+            bodies = store.bodies().opener(listing.bodyIds(at, lookedUpTo));
         }
         opened = at;
         return bodies.apply(listing.bodyId(at));

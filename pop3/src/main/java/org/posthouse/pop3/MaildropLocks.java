@@ -174,8 +174,10 @@ final class MaildropLocks {
 
         private Memo read() {
             String key = Long.toString(mailboxId);
-            String[] words =
-                    store.memos(TABLE, key, key, 1).getOrDefault(key, " 0").split(" ", -1);
+            String[] words = store.memos()
+                    .read(TABLE, key, key, 1)
+                    .getOrDefault(key, " 0")
+                    .split(" ", -1);
             return new Memo(words[0], Long.parseLong(words[1]));
         }
 

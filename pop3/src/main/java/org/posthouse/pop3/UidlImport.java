@@ -86,7 +86,7 @@ public final class UidlImport {
     }
 
     private static byte[] beginning(MailStore store, long bodyId) {
-        try (MailStore.Body body = store.body(bodyId)) {
+        try (MailStore.Body body = store.bodies().open(bodyId)) {
             byte[] bytes = new byte[(int) Math.min(body.length(), HEADER_BYTES_MAX)];
             body.read(0, bytes, 0, bytes.length);
             return bytes;

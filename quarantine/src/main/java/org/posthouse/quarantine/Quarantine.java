@@ -73,7 +73,7 @@ public final class Quarantine {
             List<Action.Onward> recipients,
             Attributes attributes,
             Action.Likeness likeness) {
-        if (full() && !store.delivered(mailboxId(), incident.id())) {
+        if (full() && !store.deliveries().reached(mailboxId(), incident.id())) {
             throw new StoreException(StoreException.Kind.LIMIT, "the quarantine is full, try again later");
         }
         Action.Deliver delivery = new Action.Deliver(
@@ -142,9 +142,10 @@ public final class Quarantine {
     }
 
     MailStore.Body body(long number) {
-        return store.body(row(number)
-                .orElseThrow(() -> new StoreException(StoreException.Kind.GONE, "it was deleted meanwhile"))
-                .bodyId());
+        return store.bodies()
+                .open(row(number)
+                        .orElseThrow(() -> new StoreException(StoreException.Kind.GONE, "it was deleted meanwhile"))
+                        .bodyId());
     }
 
     /// Changes a record, under its [#lock]. With its last recipient the message goes.
@@ -197,7 +198,7 @@ public final class Quarantine {
 
     /// What it holds.
     public Usage usage() {
-        return store.usage(USER);
+        return store.users().usage(USER);
     }
 
     /// Whether it takes no more.

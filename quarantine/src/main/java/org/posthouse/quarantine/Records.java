@@ -34,7 +34,7 @@ record Records<T>(MailStore store, String prefix, Class<T> type) {
 
     Optional<T> get(String key) {
         String whole = prefix + key;
-        return Optional.ofNullable(store.memos(TABLE, whole, whole, 1).get(whole))
+        return Optional.ofNullable(store.memos().read(TABLE, whole, whole, 1).get(whole))
                 .map(this::decode);
     }
 
@@ -49,9 +49,9 @@ record Records<T>(MailStore store, String prefix, Class<T> type) {
 
     private Stream<Map.Entry<String, String>> rows(String from) {
         return Stream.iterate(
-                        store.memos(TABLE, prefix, prefix + from, PAGE),
+                        store.memos().read(TABLE, prefix, prefix + from, PAGE),
                         page -> !page.isEmpty(),
-                        page -> store.memos(TABLE, prefix, page.lastKey() + "\0", PAGE))
+                        page -> store.memos().read(TABLE, prefix, page.lastKey() + "\0", PAGE))
                 .flatMap(page -> page.entrySet().stream());
     }
 

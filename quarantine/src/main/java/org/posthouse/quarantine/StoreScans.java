@@ -176,7 +176,7 @@ public final class StoreScans {
 
     /// @return why not all of it was scanned
     private List<WorstCase> scan(long bodyId, Map<Long, Verdict> found) {
-        try (MailStore.Body body = store.body(bodyId)) {
+        try (MailStore.Body body = store.bodies().open(bodyId)) {
             Verdict verdict = scanner.scan(new Body(body.length(), (at, into) -> {
                 synchronized (body) {
                     return body.read(at, into, 0, into.length);

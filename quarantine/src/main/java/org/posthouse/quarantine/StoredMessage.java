@@ -27,10 +27,10 @@ record StoredMessage(Mailbox mailbox, MessageRow row) {
     static void forEach(MailStore store, Site site, QuarantineFilter which, Consumer<StoredMessage> visitor) {
         Stream.concat(site.users().stream(), Stream.of(Mailbox.SHARED, Mailbox.PUBLIC))
                 .filter(user -> (which.concerns(user) || user.equals(Mailbox.PUBLIC))
-                        && store.usage(user).messages() > 0)
+                        && store.users().usage(user).messages() > 0)
                 .flatMap(user -> store.mailboxes(user).stream())
                 .filter(mailbox -> which.concerns(mailbox.user())
-                        || store.publicMetadata().addressesAbove(mailbox.name()).stream()
+                        || store.metadata().ofPublicFolders().addressesAbove(mailbox.name()).stream()
                                 .anyMatch(which::concerns))
                 .forEach(mailbox -> {
                     try {
@@ -68,7 +68,7 @@ record StoredMessage(Mailbox mailbox, MessageRow row) {
     }
 
     Headers header(MailStore store) {
-        try (MailStore.Body body = store.body(row.bodyId());
+        try (MailStore.Body body = store.bodies().open(row.bodyId());
                 InputStream in = body.stream(0, body.length())) {
             return Heading.header(in);
         } catch (IOException e) {

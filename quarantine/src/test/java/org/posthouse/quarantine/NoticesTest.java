@@ -28,7 +28,7 @@ class NoticesTest extends QuarantineFixture {
                 .contains("$1 {reason}  Bcc: x", "gesperrte Datei")
                 .doesNotContain("pills", "far@");
         assertThat(lastNotice(ANN)).contains("setup.exe").doesNotContain("virus");
-        assertThat(store.queued(0, 9)).isEmpty();
+        assertThat(store.deliveries().queued(0, 9)).isEmpty();
 
         for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252")) {
             Files.writeString(folder.resolve("de-ch.txt"), "[sender] \r\nGrüezi {count}\r\n", Charset.forName(charset));

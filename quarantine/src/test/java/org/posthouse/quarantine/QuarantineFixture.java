@@ -182,7 +182,8 @@ abstract class QuarantineFixture implements Site, VirusScanner {
     }
 
     String lastNotice(String user) throws IOException {
-        try (MailStore.Body body = store.body(mail(user).getLast().row().bodyId())) {
+        try (MailStore.Body body =
+                store.bodies().open(mail(user).getLast().row().bodyId())) {
             String whole = new String(body.stream(0, body.length()).readAllBytes(), UTF_8);
             return new String(Base64.getMimeDecoder().decode(whole.substring(whole.indexOf("\r\n\r\n"))), UTF_8);
         }

@@ -36,7 +36,7 @@ class QuarantineTest extends QuarantineFixture {
         assertThat(control.list(QuarantineFilter.ALL, false, 9)).isEmpty();
         assertThat(subjects(ANN)).containsExactly("offer 0", "offer 1", "offer 2");
         assertThat(control.incidents(QuarantineFilter.ALL, 9)).hasSize(3);
-        assertThat(store.queued(0, 9))
+        assertThat(store.deliveries().queued(0, 9))
                 .hasSize(3)
                 .allMatch(each -> each.length() > 300_000 && each.attributes().has(Attributes.SCANNED));
     }
@@ -101,6 +101,6 @@ class QuarantineTest extends QuarantineFixture {
         assertThat(quarantine.verdicts().find("hash")).isEmpty();
         now = now.plus(Duration.ofDays(1));
         chore("retention");
-        assertThat(store.memos("quarantine", "", "", 1)).isEmpty();
+        assertThat(store.memos().read("quarantine", "", "", 1)).isEmpty();
     }
 }

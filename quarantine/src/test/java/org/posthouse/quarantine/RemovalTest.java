@@ -171,7 +171,7 @@ class RemovalTest extends QuarantineFixture {
         hold("offer", "spam", leads);
         assertThat(control.incidents(about("", "leads@example.org"), 9)).hasSize(1);
         twice(1, () -> control.release(about("offer", "leads@example.org"), "", false, "me"));
-        assertThat(store.queued(0, 9))
+        assertThat(store.deliveries().queued(0, 9))
                 .flatMap(Queued::onward)
                 .map(Action.Onward::user)
                 .containsExactly(leads);

@@ -71,7 +71,7 @@ public final class Tickets {
     ///
     /// @throws org.posthouse.mailstore.StoreException if this is not the owner any more
     static Optional<byte[]> key(MailStore store, String user) {
-        return store.urlKey(inbox(store, user), KEY_OF);
+        return store.users().urlKey(inbox(store, user), KEY_OF);
     }
 
     /// The same, made if there is none.

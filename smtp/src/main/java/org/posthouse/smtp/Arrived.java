@@ -32,7 +32,7 @@ public record Arrived(String sender, List<String> users, Attributes attributes, 
             Action.Placed placed = delivered.placed().getFirst();
             MessageRow row = store.message(placed.mailboxId(), placed.uid())
                     .orElseThrow(() -> new IOException("the message is gone"));
-            try (MailStore.Body body = store.body(row.bodyId());
+            try (MailStore.Body body = store.bodies().open(row.bodyId());
                     InputStream in = body.stream(0, row.size())) {
                 return Headers.of(in.readNBytes(HEADER_BYTES_MAX));
             }

@@ -30,18 +30,19 @@ final class ScanDecisions {
     /// One treatment for each of [DeliveryHead#everybody].
     static Optional<List<Treatment>> find(MailStore store, DeliveryHead head) {
         String key = key(head);
-        return Optional.ofNullable(store.memos(TABLE, key, key, 1).get(key)).map(memo -> {
-            List<String> lines = List.of(memo.split("\n"));
-            List<Treatment> distinct = lines.stream()
-                    .limit(lines.size() - 1L)
-                    .map(ScanDecisions::parse)
-                    .toList();
-            return numbers(lines.getLast()).stream().map(distinct::get).toList();
-        });
+        return Optional.ofNullable(store.memos().read(TABLE, key, key, 1).get(key))
+                .map(memo -> {
+                    List<String> lines = List.of(memo.split("\n"));
+                    List<Treatment> distinct = lines.stream()
+                            .limit(lines.size() - 1L)
+                            .map(ScanDecisions::parse)
+                            .toList();
+                    return numbers(lines.getLast()).stream().map(distinct::get).toList();
+                });
     }
 
     static void keep(MailStore store, DeliveryHead head, List<Treatment> treatments) {
-        SortedMap<String, String> changes = new TreeMap<>(store.memos(TABLE, "", "", EXPIRED_MAX));
+        SortedMap<String, String> changes = new TreeMap<>(store.memos().read(TABLE, "", "", EXPIRED_MAX));
         changes.tailMap(time(head.stamp().seconds() - KEPT.toSeconds())).clear();
         changes.replaceAll((_, _) -> "");
         List<Treatment> distinct = treatments.stream().distinct().toList();

@@ -127,10 +127,10 @@ final class ScannedDelivery implements Delivery {
     }
 
     private boolean wasDelivered(DeliveryHead head) {
-        return (head.onward().isEmpty() || store.delivered(0, head.deliveryId()))
+        return (head.onward().isEmpty() || store.deliveries().reached(0, head.deliveryId()))
                 && Targets.of(store, head.deliveryId(), head.users(), head.attributes()).stream()
                         .allMatch(target -> store.mailbox(target.user(), target.mailbox())
-                                .filter(mailbox -> store.delivered(mailbox.id(), head.deliveryId()))
+                                .filter(mailbox -> store.deliveries().reached(mailbox.id(), head.deliveryId()))
                                 .isPresent());
     }
 

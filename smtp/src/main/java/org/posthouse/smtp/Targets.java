@@ -44,7 +44,7 @@ final class Targets {
                 .orElseThrow(() -> new StoreException(StoreException.Kind.NO_SUCH_MAILBOX, "no folder has " + address));
         // A repeat is known only where the first attempt went, and settings or rights may have changed since.
         Optional<PublicFolder> reached = Stream.concat(Stream.of(folder), folders.byName(folder.heldName()).stream())
-                .filter(each -> store.delivered(each.id(), deliveryId))
+                .filter(each -> store.deliveries().reached(each.id(), deliveryId))
                 .findFirst();
         if (reached.isPresent()) {
             return reached.get().name();
@@ -79,7 +79,8 @@ final class Targets {
         } else {
             long most = quotas.bytesMax(user);
             room = most <= 0
-                    || Math.max(declaredSize, 1) <= most - store.usage(user).bytes();
+                    || Math.max(declaredSize, 1)
+                            <= most - store.users().usage(user).bytes();
         }
         return room ? Optional.empty() : Optional.of(Answer.OVER_QUOTA);
     }

@@ -31,7 +31,8 @@ public record Vacation(
 
     /// As it is stored; not enabled for a user who never set one.
     public static Vacation of(MailStore store, String user) {
-        String memo = store.memos(store.memoTable(user), KEY, KEY, 1).get(KEY);
+        String memo =
+                store.memos().read(store.memos().tableOf(user), KEY, KEY, 1).get(KEY);
         if (memo == null) {
             return NONE;
         }

@@ -178,18 +178,18 @@ public final class VacationReplies implements Outgoing {
 
     /// Empty if no reply is due.
     private Optional<Told> claim(MailStore store, String user, Vacation vacation, String sender) {
-        String table = store.memoTable(user);
+        String table = store.memos().tableOf(user);
         String key = TOLD + hash(sender.toLowerCase(Locale.ROOT));
         Instant now = clock.instant();
         Optional<Told> before = Optional.ofNullable(
-                        store.memos(table, key, key, 1).get(key))
+                        store.memos().read(table, key, key, 1).get(key))
                 .map(Told::of)
                 .filter(told -> told.counts(vacation, now));
         if (before.isPresent()) {
-            return before.filter(
-                    told -> now.isBefore(told.at().plus(REPEATS)) && !store.delivered(0, told.deliveryId()));
+            return before.filter(told ->
+                    now.isBefore(told.at().plus(REPEATS)) && !store.deliveries().reached(0, told.deliveryId()));
         }
-        SortedMap<String, String> changes = new TreeMap<>(store.memos(table, TOLD, TOLD, 2 * SENDERS_MAX));
+        SortedMap<String, String> changes = new TreeMap<>(store.memos().read(table, TOLD, TOLD, 2 * SENDERS_MAX));
         int all = changes.size();
         changes.values().removeIf(memo -> Told.of(memo).counts(vacation, now));
         if (all - changes.size() >= SENDERS_MAX) {

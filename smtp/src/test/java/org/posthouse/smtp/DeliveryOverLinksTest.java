@@ -184,7 +184,7 @@ class DeliveryOverLinksTest {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < view.size(); i++) {
             long bodyId = store.message(id, view.uid(i)).orElseThrow().bodyId();
-            try (MailStore.Body body = store.body(bodyId)) {
+            try (MailStore.Body body = store.bodies().open(bodyId)) {
                 texts.add(new String(body.stream(0, body.length()).readAllBytes(), UTF_8));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -8,16 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
-import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Changes;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
-import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
@@ -25,7 +22,9 @@ import org.posthouse.mailstore.MailboxView;
 import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.Usage;
+import org.posthouse.mailstore.UserData;
 
 /// The part of a store that reception uses: remembers deliveries by their id, and fails as told. What it remembers
 /// stands for the replicated state, so two links may lead to one.
@@ -68,16 +67,6 @@ final class FakeStore implements MailStore {
     @Override
     public void confirm(Epoch epoch) {
         enter();
-    }
-
-    @Override
-    public List<KeptBody> keptBodies(long afterBodyId, int max) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Usage usage(String user) {
-        return new Usage(1, used);
     }
 
     @Override
@@ -168,26 +157,6 @@ final class FakeStore implements MailStore {
     }
 
     @Override
-    public long accessVersion() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public List<Annotation> annotations(long mailboxId, String user) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public List<String> subscriptions(String user) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean takesKeywords(long mailboxId) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public MailboxStatus status(long mailboxId) {
         throw new UnsupportedOperationException();
     }
@@ -218,37 +187,21 @@ final class FakeStore implements MailStore {
     }
 
     @Override
-    public byte[][] summaries(long[] bodyIds) {
-        throw new UnsupportedOperationException();
+    public StoreSource source() {
+        return new StoreSource(
+                () -> {
+                    throw new UnsupportedOperationException();
+                },
+                user -> user);
     }
 
     @Override
-    public void keepSummaries(SortedMap<Long, byte[]> made) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Optional<byte[]> urlKey(long mailboxId, String user) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Body body(long bodyId) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Watch watch(long mailboxId, Runnable changed) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Watch watch(Runnable applied) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Watch watch(String user, Runnable changed) {
-        throw new UnsupportedOperationException();
+    public UserData users() {
+        return new UserData(source()) {
+            @Override
+            public Usage usage(String user) {
+                return new Usage(1, used);
+            }
+        };
     }
 }

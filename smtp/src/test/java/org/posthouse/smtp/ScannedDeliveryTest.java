@@ -185,7 +185,7 @@ class ScannedDeliveryTest {
     }
 
     private String text(long bodyId) {
-        try (MailStore.Body body = store.body(bodyId)) {
+        try (MailStore.Body body = store.bodies().open(bodyId)) {
             byte[] bytes = new byte[(int) body.length()];
             return new String(bytes, 0, body.read(0, bytes, 0, bytes.length), UTF_8);
         }
@@ -330,7 +330,7 @@ class ScannedDeliveryTest {
         assertThat(mail(ANN, "INBOX")).hasSize(1);
         assertThat(mail(ANN, "Junk")).hasSize(1);
         assertThat(held()).containsExactly("bad " + BOB);
-        assertThat(store.queued(0, 9))
+        assertThat(store.deliveries().queued(0, 9))
                 .extracting(queued -> text(queued.bodyId()).contains("[SUSPICIOUS]"))
                 .containsExactly(false, true, false);
     }

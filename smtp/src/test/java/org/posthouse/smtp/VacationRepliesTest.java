@@ -88,7 +88,7 @@ class VacationRepliesTest {
                 Optional.of("<p>Back in August</p>"));
         store.execute(
                 CommandId.NONE,
-                new Action.Remember(store.memoTable(ANN), new TreeMap<>(Map.of(Vacation.KEY, vacation.memo()))),
+                new Action.Remember(store.memos().tableOf(ANN), new TreeMap<>(Map.of(Vacation.KEY, vacation.memo()))),
                 Wait.PATIENCE);
     }
 
@@ -108,7 +108,7 @@ class VacationRepliesTest {
     }
 
     private static List<Queued> repliesTo(String address) {
-        return store.queued(0, 1000).stream()
+        return store.deliveries().queued(0, 1000).stream()
                 .filter(each -> each.onward().getFirst().user().equals(address))
                 .toList();
     }
@@ -165,7 +165,7 @@ class VacationRepliesTest {
                 "Message-ID: <1@x>");
         Queued reply = repliesTo(stranger).getFirst();
         assertThat(reply.sender()).isEmpty();
-        try (MailStore.Body body = store.body(reply.bodyId())) {
+        try (MailStore.Body body = store.bodies().open(reply.bodyId())) {
             assertThat(new String(body.stream(0, reply.length()).readAllBytes(), UTF_8).lines())
                     .contains(
                             "From: <A@example.org>",
@@ -177,7 +177,7 @@ class VacationRepliesTest {
                             "<p>Back in August</p>");
         }
         write(BOB, TO_ANN);
-        assertThat(store.usage(BOB).messages()).isOne();
+        assertThat(store.users().usage(BOB).messages()).isOne();
     }
 
     @Test

@@ -131,7 +131,7 @@ final class Attempt {
         try {
             Optional<Redirect> release = Redirect.of(each.user()).filter(Redirect::releases);
             if (release.isPresent()) {
-                try (InputStream text = new BodyStream(store.body(message.bodyId()), message.length())) {
+                try (InputStream text = new BodyStream(store.bodies().open(message.bodyId()), message.length())) {
                     replies.take(release.get().address(), message, text);
                 }
                 passed(List.of(each.user()), Optional.empty());
@@ -209,7 +209,7 @@ final class Attempt {
             OutgoingText text = new OutgoingText(
                     forwarded.isPresent()
                             ? forwarded.get()::open
-                            : () -> new BodyStream(store.body(message.bodyId()), message.length()),
+                            : () -> new BodyStream(store.bodies().open(message.bodyId()), message.length()),
                     this::signature);
             outcome = outside.send(
                     new OutgoingMessage(message.deliveryId(), sender, text, message.attributes(), recipients),

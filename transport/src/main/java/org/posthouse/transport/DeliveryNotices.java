@@ -104,7 +104,7 @@ final class DeliveryNotices {
 
     /// The message or its header, as an octet string.
     private String returned(Queued message, boolean whole) {
-        try (InputStream in = new BodyStream(postmaster.store().body(message.bodyId()), message.length())) {
+        try (InputStream in = new BodyStream(postmaster.store().bodies().open(message.bodyId()), message.length())) {
             byte[] begin = in.readNBytes(whole ? RETURNED_BYTES_MAX : HEADER_BYTES_MAX);
             Headers header = Headers.of(begin);
             return Octets.of(begin, 0, whole ? begin.length : header.size() == 0 ? 0 : header.end(header.size() - 1));

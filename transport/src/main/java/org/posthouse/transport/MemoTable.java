@@ -27,7 +27,7 @@ interface MemoTable {
 
         @Override
         public SortedMap<String, String> read(String prefix, String from, int max) {
-            return store.memos(table, prefix, from, max);
+            return store.memos().read(table, prefix, from, max);
         }
 
         @Override

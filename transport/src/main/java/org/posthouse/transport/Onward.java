@@ -62,7 +62,7 @@ final class Onward {
     }
 
     private void copy(Queued message, OutputStream out) throws IOException {
-        try (MailStore.Body body = from.body(message.bodyId());
+        try (MailStore.Body body = from.bodies().open(message.bodyId());
                 InputStream in = body.stream(0, message.length())) {
             byte[] block = new byte[BLOCK_BYTES];
             for (int taken = in.read(block); taken >= 0; taken = in.read(block)) {

@@ -91,7 +91,7 @@ final class QueueControl {
         long number = 0;
         List<Queued> some;
         do {
-            some = store.queued(number, SCAN_MAX);
+            some = store.deliveries().queued(number, SCAN_MAX);
             for (Queued message : some) {
                 number = message.number();
                 List<Action.Onward> whom = filter.of(message);

@@ -143,7 +143,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     private Duration readNew(Reading read) {
-        List<Queued> fresh = store.queued(read.newest, READ_MAX);
+        List<Queued> fresh = store.deliveries().queued(read.newest, READ_MAX);
         add(fresh);
         if (!fresh.isEmpty()) {
             read.newest = fresh.getLast().number();
@@ -206,7 +206,7 @@ final class Scheduler implements AutoCloseable {
 
     /// The message as it is now; empty if it was delivered there, deleted or held meanwhile.
     private Optional<Queued> current(DeliverySchedule.Key key) {
-        return store.queued(key.number() - 1, 1).stream()
+        return store.deliveries().queued(key.number() - 1, 1).stream()
                 .filter(found -> !found.notes().held()
                         && found.onward().stream()
                                 .anyMatch(each -> key(found, each).equals(key)))
@@ -215,7 +215,7 @@ final class Scheduler implements AutoCloseable {
 
     private Duration sweep(Reading read) {
         long newest = read.newest;
-        List<Queued> some = store.queued(read.swept, SWEEP_MAX);
+        List<Queued> some = store.deliveries().queued(read.swept, SWEEP_MAX);
         if (read.swept == read.emptyUpTo) {
             read.emptyUpTo = some.isEmpty() ? newest : some.getFirst().number() - 1;
         }

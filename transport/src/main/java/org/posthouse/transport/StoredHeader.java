@@ -60,7 +60,7 @@ final class StoredHeader {
 
     /// The message as it is.
     InputStream open() {
-        return new BodyStream(store.body(message.bodyId()), message.length());
+        return new BodyStream(store.bodies().open(message.bodyId()), message.length());
     }
 
     /// The message with other fields.

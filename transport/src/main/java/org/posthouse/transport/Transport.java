@@ -140,7 +140,7 @@ public final class Transport implements AutoCloseable {
 
     /// How many messages wait; at most 1,000 are counted.
     public int waiting() {
-        return store.queued(0, COUNTED_MAX).size();
+        return store.deliveries().queued(0, COUNTED_MAX).size();
     }
 
     /// How often, since this process began, a server outside had a whole message and its answer never came.

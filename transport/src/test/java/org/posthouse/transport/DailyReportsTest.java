@@ -85,7 +85,7 @@ class DailyReportsTest extends TransportFixture {
         assertThat(web.requests).isEmpty();
         now = now.plus(Duration.ofHours(4));
         owner();
-        assertThat(vs1.memos("tallies", "", "", 9)).isEmpty();
+        assertThat(vs1.memos().read("tallies", "", "", 9)).isEmpty();
         assertThat(web.requests).containsExactly("POST /v1?x=1 [application/tlsrpt+gzip]");
         JsonNode report = unpacked(web.posted);
         assertThat(report).isEqualTo(new ObjectMapper().readTree("""
@@ -124,10 +124,10 @@ class DailyReportsTest extends TransportFixture {
         way = way.reachable(List.of());
         owner();
         assertThat(web.requests).hasSize(2);
-        assertThat(vs1.memos("tallies", "", "", 9)).isNotEmpty();
+        assertThat(vs1.memos().read("tallies", "", "", 9)).isNotEmpty();
         now = now.plus(Duration.ofDays(3));
         owner();
-        assertThat(vs1.memos("tallies", "", "", 9)).isEmpty();
+        assertThat(vs1.memos().read("tallies", "", "", 9)).isEmpty();
     }
 
     @Test
@@ -141,6 +141,6 @@ class DailyReportsTest extends TransportFixture {
                 .hasSize(Tallies.DOMAIN_ROWS_MAX)
                 .containsOnly(3L);
         tallies.remove(sheet);
-        assertThat(vs1.memos("tallies", "", "", 9)).containsOnlyKeys("1970-01-01 tls  ");
+        assertThat(vs1.memos().read("tallies", "", "", 9)).containsOnlyKeys("1970-01-01 tls  ");
     }
 }

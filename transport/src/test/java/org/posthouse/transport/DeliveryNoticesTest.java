@@ -132,7 +132,7 @@ class DeliveryNoticesTest extends TransportFixture {
         List<Integer> waiting = new CopyOnWriteArrayList<>();
         script = (line, _) -> {
             if (line.startsWith("MAIL")) {
-                waiting.add(vs1.queued(0, 1).getFirst().onward().size());
+                waiting.add(vs1.deliveries().queued(0, 1).getFirst().onward().size());
             }
             return null;
         };

@@ -97,7 +97,8 @@ class EgressTest extends TransportFixture {
                 "the reason",
                 () -> transport.queue(QueueView.Filter.ALL, 1).toString().contains("moves"));
         assertThat(server.received).isEmpty();
-        assertThat(vs1.queued(0, 1).getFirst().notes().unanswered()).isEmpty();
+        assertThat(vs1.deliveries().queued(0, 1).getFirst().notes().unanswered())
+                .isEmpty();
     }
 
     @Test

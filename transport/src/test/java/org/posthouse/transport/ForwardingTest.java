@@ -136,7 +136,7 @@ class ForwardingTest extends TransportFixture {
         int before = server.received.size();
         Action.Delivered _ =
                 new HourlyLimit(Outgoing.NONE, () -> image.directory(), _ -> {}).enqueue(vs1, message, SOON);
-        Wait.until("all is done", () -> vs1.queued(0, 100).stream()
+        Wait.until("all is done", () -> vs1.deliveries().queued(0, 100).stream()
                 .allMatch(each -> each.notes().held()));
         return server.received.stream().skip(before).toList();
     }

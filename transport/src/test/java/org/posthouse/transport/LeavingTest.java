@@ -47,7 +47,7 @@ class LeavingTest extends TransportFixture {
     }
 
     private void note(Action.Noted what, String... users) {
-        long number = vs1.queued(0, 1).getFirst().number();
+        long number = vs1.deliveries().queued(0, 1).getFirst().number();
         Action.Done _ = vs1.execute(
                 CommandId.NONE,
                 new Action.Note(number, what, List.of(users), Optional.empty()),
@@ -87,7 +87,7 @@ class LeavingTest extends TransportFixture {
         Wait.until(
                 "the copy that stays",
                 () -> inbox(vs2, CID).size() == 1
-                        && vs1.queued(0, 10).getFirst().onward().size() == 1);
+                        && vs1.deliveries().queued(0, 10).getFirst().onward().size() == 1);
         assertThat(names.questions).isEmpty();
         assertThat(server.connections.get()).isZero();
         now = now.minus(Duration.ofDays(9));
@@ -180,7 +180,7 @@ class LeavingTest extends TransportFixture {
         start();
         Wait.until("the other one", () -> server.received.size() == 1);
         assertThat(server.received.getFirst().text()).contains("d2");
-        Wait.until("one to be left", () -> vs1.queued(0, 10).size() == 1);
+        Wait.until("one to be left", () -> vs1.deliveries().queued(0, 10).size() == 1);
         note(Action.Noted.RELEASED);
         Wait.until("an empty queue", this::queueEmpty);
         assertThat(server.received).hasSize(2);
@@ -193,7 +193,9 @@ class LeavingTest extends TransportFixture {
         queue("d2", ANN, EVE);
         start();
         assertThat(transport.order(QueueView.Order.DELETE, only("d1"))).isEqualTo(1);
-        assertThat(vs1.queued(0, 10)).extracting(Queued::deliveryId).containsExactly("d2");
+        assertThat(vs1.deliveries().queued(0, 10))
+                .extracting(Queued::deliveryId)
+                .containsExactly("d2");
         assertThat(inbox(vs1, ANN)).isEmpty();
         assertThat(transport.order(QueueView.Order.BOUNCE, only("d2"))).isEqualTo(1);
         Wait.until("an empty queue", this::queueEmpty);

@@ -88,7 +88,7 @@ class StsPoliciesTest extends TransportFixture {
         now = now.plus(Duration.ofDays(8));
         assertThat(policies(vs1).of("far.example")).isEmpty();
         policies(vs1).renew(() -> true);
-        assertThat(vs1.memos("mta-sts", "", "", 9)).isEmpty();
+        assertThat(vs1.memos().read("mta-sts", "", "", 9)).isEmpty();
     }
 
     @Test

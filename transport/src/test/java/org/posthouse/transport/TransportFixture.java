@@ -158,7 +158,7 @@ abstract class TransportFixture {
     }
 
     boolean queueEmpty() {
-        return vs1.queued(0, 10).isEmpty();
+        return vs1.deliveries().queued(0, 10).isEmpty();
     }
 
     static List<String> inbox(MailStore store, String user) {
@@ -171,7 +171,7 @@ abstract class TransportFixture {
         for (int i = 0; i < view.size(); i++) {
             long body =
                     store.message(inbox.get().id(), view.uid(i)).orElseThrow().bodyId();
-            try (MailStore.Body open = store.body(body)) {
+            try (MailStore.Body open = store.bodies().open(body)) {
                 texts.add(new String(open.stream(0, open.length()).readAllBytes(), UTF_8));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -54,8 +54,9 @@ class TransportTest extends TransportFixture {
         transport.begin();
         reachable = true;
         // It leaves the queue a moment after it has arrived.
-        Wait.until("one message to be left", () -> vs1.queued(0, 10).size() == 1);
-        assertThat(vs1.queued(0, 10).getFirst().deliveryId()).isEqualTo("d2");
+        Wait.until(
+                "one message to be left", () -> vs1.deliveries().queued(0, 10).size() == 1);
+        assertThat(vs1.deliveries().queued(0, 10).getFirst().deliveryId()).isEqualTo("d2");
         assertThat(inbox(vs2, CID)).hasSize(1);
         places.put(ANN, new RecipientPlace.Local("vs2", List.of(ANN))); // moved meanwhile
         Wait.until("an empty queue", this::queueEmpty);

@@ -40,7 +40,7 @@ class JmapSurvivalTest {
                         "EmailSubmission/set",
                         "'create':{'s':{'identityId':'%s','emailId':'%s'}}".formatted(identity, draft));
         assertThat(sent.path("created").has("s")).as(sent.toString()).isTrue();
-        assertThat(WEB.store.usage(reader.user()).messages()).isOne();
+        assertThat(WEB.store.users().usage(reader.user()).messages()).isOne();
         assertThat(WEB.owners()).isEqualTo(owners + 2);
     }
 

@@ -1,0 +1,62 @@
+package org.posthouse.mailstore;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/// The bytes of a store's messages, by body id.
+public class Bodies {
+    private final StoreSource source;
+
+    public Bodies(StoreSource source) {
+        this.source = source;
+    }
+
+    /// Some bytes of a body, checked against its checksum at least once per opening.
+    ///
+    /// @throws StoreException `CORRUPT` if it is damaged here
+    public MailStore.Body open(long bodyId) {
+        return StoredBody.open(source.group(), bodyId);
+    }
+
+    /// The same for several that are to be opened one after the other: what the index knows of them is looked up at
+    /// once.
+    ///
+    /// @param bodyIds of messages that follow each other, some hundred
+    /// @return opens any of them
+    public LongFunction<MailStore.Body> opener(long[] bodyIds) {
+        return StoredBody.opener(source.group(), bodyIds);
+    }
+
+    /// Bodies that messages have, in the order of their ids, above one of these.
+    ///
+    /// @param max how many at most
+    public List<KeptBody> kept(long afterBodyId, int max) {
+        return source.read(index -> {
+            List<KeptBody> found = new ArrayList<>();
+            index.scan(new byte[] {Keys.BODY}, Keys.body(afterBodyId + 1), (key, value) -> {
+                Rows.BodyRow row = Rows.BodyRow.decode(value);
+                return found.add(new KeptBody(Keys.bodyOf(key), row.length(), row.crc32c())) && found.size() < max;
+            });
+            return found;
+        });
+    }
+
+    /// Where a message with this body is, for an operator to read. Looks through all messages until it is found.
+    public String whereabouts(long bodyId) {
+        return source.readView(view -> {
+            String[] found = {"body " + bodyId + ", which no message has"};
+            byte[] messages = {Keys.MESSAGE};
+            view.scan(messages, messages, (key, value) -> {
+                if (Rows.Message.decode(value).bodyId() != bodyId) {
+                    return true;
+                }
+                Optional<MailboxRow> mailbox = Reads.row(view, Keys.mailboxOfMessage(key));
+                mailbox.ifPresent(row -> found[0] = row.name + " of " + row.user + ", UID " + Keys.uidOfMessage(key));
+                return mailbox.isEmpty(); // it was deleted: another may have the message too
+            });
+            return found[0];
+        });
+    }
+}

@@ -1,0 +1,31 @@
+package org.posthouse.mailstore;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a store has delivered recently, and what waits in its transport queue.
+public class DeliveryRecords {
+    private final StoreSource source;
+
+    public DeliveryRecords(StoreSource source) {
+        this.source = source;
+    }
+
+    /// Whether a recent delivery has reached a mailbox, or with 0 the transport queue.
+    public boolean reached(long mailboxId, String deliveryId) {
+        return source.read(index -> index.get(Keys.delivery(mailboxId, deliveryId))) != null;
+    }
+
+    /// What waits in the transport queue, in the order of its numbers, above one of these.
+    ///
+    /// @param max how many at most
+    public List<Queued> queued(long afterNumber, int max) {
+        return source.read(index -> {
+            List<Queued> found = new ArrayList<>();
+            index.scan(new byte[] {Keys.TRANSPORT}, Keys.transport(afterNumber + 1), (key, value) -> {
+                return found.add(TransportQueue.decode(Keys.numberOfTransport(key), value)) && found.size() < max;
+            });
+            return found;
+        });
+    }
+}

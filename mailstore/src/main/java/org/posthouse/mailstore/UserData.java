@@ -1,0 +1,41 @@
+package org.posthouse.mailstore;
+
+import java.util.List;
+import java.util.Optional;
+
+/// What a store has of a user besides mailboxes.
+public class UserData {
+    private final StoreSource source;
+
+    public UserData(StoreSource source) {
+        this.source = source;
+    }
+
+    /// What a user has stored.
+    public Usage usage(String user) {
+        byte[] key = Keys.user(source.stored(user));
+        byte[] value = source.read(index -> index.get(key));
+        Rows.UserRow row = value == null ? Rows.UserRow.NONE : Rows.UserRow.decode(value);
+        return new Usage(row.messages(), row.bytes());
+    }
+
+    /// Names a user subscribed to, sorted, whether or not such mailboxes exist.
+    public List<String> subscriptions(String user) {
+        String stored = source.stored(user);
+        return source.readView(view -> Reads.subscriptions(view, stored)).stream()
+                .sorted()
+                .toList();
+    }
+
+    /// What a user can undelete, from a position on: the newest deletion first, and by UID within one.
+    public List<DeletedRow> deleted(String user, long fromDeletion, long afterUid, int max) {
+        String stored = source.stored(user);
+        return source.read(index -> DeletedRow.read(index, stored, fromDeletion, afterUid, max));
+    }
+
+    /// A user's access key of a mailbox (RFC 4467), if one was made.
+    public Optional<byte[]> urlKey(long mailboxId, String user) {
+        byte[] key = Keys.urlKey(mailboxId, source.stored(user));
+        return Optional.ofNullable(source.read(index -> index.get(key)));
+    }
+}
