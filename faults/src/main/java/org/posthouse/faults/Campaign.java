@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -35,6 +36,8 @@ import picocli.CommandLine.Spec;
 abstract class Campaign implements Callable<Integer> {
     /// How long the cluster may take to be safe again after a fault.
     static final Duration SAFE_LIMIT = Duration.ofMinutes(3);
+
+    private static final Duration FINISH_LIMIT = Duration.ofMinutes(10);
 
     @Spec
     private CommandSpec spec;
@@ -61,6 +64,7 @@ abstract class Campaign implements Callable<Integer> {
     private Integer limitMinutes;
 
     private final Lull lull = new Lull();
+    private final CountDownLatch concluded = new CountDownLatch(1);
     private final List<RunningCluster> clusters = new CopyOnWriteArrayList<>();
     private Optional<Ground> ground = Optional.empty();
     private Ledger ledger = new Ledger();
@@ -129,6 +133,14 @@ abstract class Campaign implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException {
+        try {
+            return conduct();
+        } finally {
+            concluded.countDown();
+        }
+    }
+
+    private int conduct() throws IOException {
         report = new CampaignReport(spec.commandLine().getOut(), strict);
         seed = chosenSeed == null ? new Random().nextLong() >>> 16 : chosenSeed;
         random = new Random(seed);
@@ -153,13 +165,25 @@ abstract class Campaign implements Callable<Integer> {
             watch.shutdown();
             end();
         }
-        List<String> failures = report.failures();
-        report.print(
-                failures.isEmpty()
-                        ? "\nEverything held.\n"
-                        : "\n" + failures.size() + " failed (seed " + seed + "):\n  " + String.join("\n  ", failures)
-                                + "\n");
-        return failures.isEmpty() ? 0 : 1;
+        return report.conclude(" (seed " + seed + ")");
+    }
+
+    /// From now on Ctrl-C ends neither this process nor the cluster until the campaign has given its verdict.
+    ///
+    /// @return counted down by Ctrl-C: the campaign is to come to its end
+    final CountDownLatch finishesAtShutdown(RunningCluster cluster) {
+        CountDownLatch stop = new CountDownLatch(1);
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> {
+                            stop.countDown();
+                            if (!stopped(concluded, FINISH_LIMIT)) {
+                                expired(FINISH_LIMIT);
+                            }
+                        },
+                        "finish-campaign"));
+        cluster.outlivesShutdown();
+        return stop;
     }
 
     private void expired(Duration limit) {
@@ -345,6 +369,16 @@ abstract class Campaign implements Callable<Integer> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        }
+    }
+
+    /// Lets time pass, but no longer than until the latch is counted down; whether it was.
+    static boolean stopped(CountDownLatch stop, Duration atMost) {
+        try {
+            return stop.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return true;
         }
     }
 

@@ -80,6 +80,17 @@ final class CampaignReport {
         expect(false, "%s", why);
     }
 
+    /// Prints the verdict; the exit code.
+    ///
+    /// @param replay what is said behind the number of failures
+    synchronized int conclude(String replay) {
+        print(
+                failures.isEmpty()
+                        ? "\nEverything held.\n"
+                        : "\n" + failures.size() + " failed" + replay + ":\n  " + String.join("\n  ", failures) + "\n");
+        return failures.isEmpty() ? 0 : 1;
+    }
+
     /// What failed.
     synchronized List<String> failures() {
         return List.copyOf(failures);

@@ -15,16 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.TlsClient;
 
 /// An IMAP client that keeps its own copy of the selected mailbox and checks everything it is told against it: sequence
-/// numbers, UIDs, the order of answers, bodies. Whatever does not fit is a breach.
+/// numbers, UIDs, the order of answers, bodies. Whatever does not fit is a breach; NO is a [RefusedException].
 final class ImapConversation implements AutoCloseable {
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(3);
     private static final Pattern LITERAL = Pattern.compile("\\{(\\d+)}$");
     private static final Pattern NUMBERED =
             Pattern.compile("\\* (\\d+) (EXISTS|EXPUNGE|RECENT|FETCH)(.*)", Pattern.DOTALL);
     private static final Pattern UID = Pattern.compile("[( ]UID (\\d+)");
+    private static final Pattern UID_VALIDITY = Pattern.compile("\\* OK \\[UIDVALIDITY (\\d+)]");
 
     private final String name;
     private final Socket socket;
@@ -34,6 +36,7 @@ final class ImapConversation implements AutoCloseable {
     private final List<String> heard = new ArrayList<>(); // untagged lines of the last commands
     private final List<byte[]> literals = new ArrayList<>(); // in those
     private int tags;
+    private long uidValidity;
     private volatile Pause longest = Pause.NONE;
 
     /// How long a client waited.
@@ -125,6 +128,10 @@ final class ImapConversation implements AutoCloseable {
                 untagged(line);
             } else {
                 check(line.startsWith(tag + " "), "answered '" + line + "', expected the answer to " + tag);
+                if (line.startsWith(tag + " NO ")) {
+                    String answer = line.substring(tag.length() + 1);
+                    throw new RefusedException(name + "'s server", command, answer, answer.contains("[UNAVAILABLE]"));
+                }
                 check(line.startsWith(tag + " OK "), command + " was answered " + line);
                 return line.substring(tag.length() + 4);
             }
@@ -191,6 +198,16 @@ final class ImapConversation implements AutoCloseable {
         return heard;
     }
 
+    /// The literals in those lines, in their order.
+    List<byte[]> literals() {
+        return literals;
+    }
+
+    /// That of the selected mailbox.
+    long uidValidity() {
+        return uidValidity;
+    }
+
     /// UIDs as the client knows them.
     List<Long> uids() {
         return uids;
@@ -219,6 +236,10 @@ final class ImapConversation implements AutoCloseable {
     private void untagged(String line) throws IOException {
         heard.add(line);
         check(!line.startsWith("* BYE") || line.endsWith("Logging out"), "was sent away: " + line);
+        Matcher validity = UID_VALIDITY.matcher(line);
+        if (validity.lookingAt()) {
+            uidValidity = Long.parseLong(validity.group(1));
+        }
         Matcher numbered = NUMBERED.matcher(line);
         if (!numbered.matches()) {
             return;

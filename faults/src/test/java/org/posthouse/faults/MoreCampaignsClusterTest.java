@@ -9,7 +9,7 @@ import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Short forms of more campaigns, each on a cluster of its own: 25 minutes together.
+/// Short forms of more campaigns, each on a cluster of its own: half an hour together.
 @Tag("cluster")
 @ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 @EnabledIfSystemProperty(
@@ -37,6 +37,7 @@ class MoreCampaignsClusterTest {
                 "leaving --small --rounds 3 --ways KILL,MOVE,DRAIN",
                 "machines --minutes 0 --seconds 4 --certificate-seconds 90",
                 "logins --users 100",
+                "soak --minutes 0",
             })
     void holds(String campaign) throws IOException {
         ShortForm.alone(campaign.split(" "));

@@ -16,6 +16,9 @@ final class LoopDisk implements AutoCloseable {
     private static final String BALLAST = "ballast";
     private static final String CRUMBS = "crumbs";
 
+    /// Room for what others write meanwhile: `fallocate` fails if it cannot have all that it asks for.
+    private static final int CRUMBS_MEGABYTES = 16;
+
     private final Path image;
     private final Path folder;
     private boolean hangs;
@@ -88,7 +91,7 @@ final class LoopDisk implements AutoCloseable {
     /// Takes what is free, but for so many megabytes; again and again, for others write too.
     void fill(int left) throws IOException {
         Path ballast = folder.resolve(BALLAST);
-        long free = (folder.toFile().getUsableSpace() >> 20) - left;
+        long free = (folder.toFile().getUsableSpace() >> 20) - Math.max(left, CRUMBS_MEGABYTES);
         long there = Files.exists(ballast) ? Files.size(ballast) >> 20 : 0;
         if (free > 0) {
             run("fallocate", "-l", (there + free) + "M", ballast.toString());

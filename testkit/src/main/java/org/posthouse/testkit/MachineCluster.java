@@ -2,7 +2,6 @@ package org.posthouse.testkit;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -11,8 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,8 +22,9 @@ import java.util.stream.Stream;
 
 /// A cluster as on machines of its own, each a network namespace on one bridge: made by `cluster create`, grown by
 /// `node admit` and `node join`, each machine with its folder. Two front ends run beside them, on the loopback, or any
-/// number on machines of their own. Links can be cut; where asked for, each machine has a disk of its own that can be
-/// made to hang. Needs root, and Linux's `ip`.
+/// number on machines of their own. Links can be cut; where asked for, each node has a disk of its own that can be
+/// made to hang, and each machine a clock. Different machines may be given faults at once. Needs root, and Linux's
+// `ip`.
 public final class MachineCluster extends RunningCluster {
     /// System property: how long certificates are valid. Where this process has it, those of the machines get it too.
     public static final String CERTIFICATE_SECONDS = "posthouse.certificates.seconds";
@@ -32,12 +34,6 @@ public final class MachineCluster extends RunningCluster {
     private static final Pattern TOKEN = Pattern.compile("posthouse1\\.\\S+");
     private static final int FRONT_ENDS = 2;
     private static final int USERS_EACH = 2;
-    private static final int FIRST_HOST = 10;
-    private static final int FIRST_FRONT_END = 100;
-    private static final int FIRST_SITE = 150;
-    private static final int SPARE_HOST = 200;
-    /// RFC 2544 section C.2.2: for measurements, never routed.
-    private static final String NETWORKS = "198.18.";
     /// As small as a sample cluster's: they share one machine after all.
     private static final String SMALL =
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:G1HeapRegionSize=1m"
@@ -50,14 +46,11 @@ public final class MachineCluster extends RunningCluster {
 
     private final int nodes;
     private final int virtualServers;
-    private final String tag;
-    private final String network;
-
+    private final MachineNetwork network;
     private final int frontEndsHere;
-    private final List<String> machines = new ArrayList<>();
-    private final boolean ownDisks;
+    private final Set<Own> own;
     private final Map<String, LoopDisk> disks = new TreeMap<>();
-    private final Map<String, ProcessHandle> running = new TreeMap<>();
+    private final Map<String, ProcessHandle> running = new ConcurrentSkipListMap<>();
     private final List<Host> hosts = new ArrayList<>();
     private final List<Door> doors = new ArrayList<>();
     private String operator = "n1";
@@ -65,19 +58,31 @@ public final class MachineCluster extends RunningCluster {
     /// @param basePort what is added to the ports of SMTP and IMAP
     private record Door(String address, int basePort) {}
 
-    private MachineCluster(
-            Path root,
-            Path folder,
-            OwnBridge bridge,
-            int nodes,
-            int virtualServers,
-            int frontEndsHere,
-            boolean ownDisks) {
+    /// What machines have of their own besides a network, where it is asked for.
+    public enum Own {
+        /// For [#hangDisk] and [#fillDisk]; nodes only.
+        DISK,
+        /// For [#setClock].
+        CLOCK;
+
+        /// Why machines cannot have it here; empty if they can.
+        ///
+        /// @param in folder for what is tried
+        public Optional<String> missing(Path in) {
+            try {
+                return this == DISK ? LoopDisk.missing(in) : OwnClock.missing();
+            } catch (IOException e) {
+                return Optional.of(e.toString());
+            }
+        }
+    }
+
+    private MachineCluster(Path root, Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own)
+            throws IOException {
         super(root, folder, Map.of("POSTHOUSE_JAVA_OPTS", SMALL));
-        this.tag = bridge.name();
-        this.network = bridge.network();
+        this.network = new MachineNetwork();
         this.frontEndsHere = frontEndsHere;
-        this.ownDisks = ownDisks;
+        this.own = Set.copyOf(own);
         this.nodes = nodes;
         this.virtualServers = virtualServers;
     }
@@ -90,8 +95,8 @@ public final class MachineCluster extends RunningCluster {
         }
         try {
             String probe = "ph-probe-" + UUID.randomUUID();
-            var _ = ip("netns", "add", probe);
-            var _ = ip("netns", "delete", probe);
+            var _ = MachineNetwork.ip("netns", "add", probe);
+            var _ = MachineNetwork.ip("netns", "delete", probe);
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("network namespaces cannot be made here (that takes root, and the package iproute2): "
@@ -114,23 +119,28 @@ public final class MachineCluster extends RunningCluster {
     /// @param ownDisks whether [#hangDisk] and [#fillDisk] are to be possible
     public static MachineCluster start(Path folder, int nodes, int virtualServers, boolean ownDisks)
             throws IOException {
-        return start(folder, nodes, virtualServers, FRONT_ENDS, ownDisks);
+        return start(folder, nodes, virtualServers, FRONT_ENDS, ownDisks ? Set.of(Own.DISK) : Set.of());
     }
 
     /// Makes and starts one with one virtual server and no front end yet: see [#addFrontEnd]. One node will do.
     ///
     /// @param folder is made, or must be empty
     public static MachineCluster startWithoutFrontEnds(Path folder, int nodes) throws IOException {
-        return start(folder, nodes, 1, 0, false);
+        return startWithoutFrontEnds(folder, nodes, 1, Set.of());
     }
 
-    private static MachineCluster start(Path folder, int nodes, int virtualServers, int frontEndsHere, boolean ownDisks)
+    /// The same with more.
+    public static MachineCluster startWithoutFrontEnds(Path folder, int nodes, int virtualServers, Set<Own> own)
+            throws IOException {
+        return start(folder, nodes, virtualServers, 0, own);
+    }
+
+    private static MachineCluster start(Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own)
             throws IOException {
         Path root = launcher().orElseThrow(() -> new IOException(missing().orElseThrow()));
         Files.createDirectories(folder);
-        OwnBridge bridge = OwnBridge.add("ph", NETWORKS);
         MachineCluster cluster =
-                new MachineCluster(root, folder.toRealPath(), bridge, nodes, virtualServers, frontEndsHere, ownDisks);
+                new MachineCluster(root, folder.toRealPath(), nodes, virtualServers, frontEndsHere, own);
         cluster.endsWithThisProcess();
         try {
             cluster.make();
@@ -146,8 +156,8 @@ public final class MachineCluster extends RunningCluster {
         List<String> names =
                 IntStream.rangeClosed(1, nodes).mapToObj(k -> "n" + k).toList();
         for (String name : names) {
-            connect(name);
-            if (ownDisks) {
+            network.connect(name);
+            if (own.contains(Own.DISK)) {
                 Files.createDirectory(machine(name));
                 disks.put(name, LoopDisk.mounted(folder.resolve(name + ".image"), machine(name)));
             }
@@ -163,7 +173,7 @@ public final class MachineCluster extends RunningCluster {
                         "--dir",
                         operatorFolder().toString(),
                         "--address",
-                        address("n1"),
+                        network.address("n1"),
                         "--domain",
                         "example.org",
                         "--virtual-server",
@@ -214,22 +224,11 @@ public final class MachineCluster extends RunningCluster {
         }
     }
 
-    private void connect(String node) throws IOException {
-        String namespace = namespace(node);
-        var _ = ip("netns", "add", namespace);
-        machines.add(node);
-        var _ = ip("link", "add", port(node), "type", "veth", "peer", "name", "eth0", "netns", namespace);
-        var _ = ip("link", "set", port(node), "master", tag, "up");
-        var _ = ip("-n", namespace, "addr", "add", address(node) + "/24", "dev", "eth0");
-        var _ = ip("-n", namespace, "link", "set", "eth0", "up");
-        var _ = ip("-n", namespace, "link", "set", "lo", "up");
-    }
-
     private void join(String node) throws IOException {
         String token = admit("node", node);
         var _ = run(
                 COMMAND_LIMIT,
-                List.of("node", "join", token, "--dir", machine(node).toString(), "--address", address(node)));
+                List.of("node", "join", token, "--dir", machine(node).toString(), "--address", network.address(node)));
     }
 
     private void frontEnd(String name) throws IOException {
@@ -281,31 +280,29 @@ public final class MachineCluster extends RunningCluster {
 
     /// The same with another name in its greeting.
     public void addFrontEnd(String name, String hostName) throws IOException {
-        connect(name);
+        network.connect(name);
         joinFrontEnd(name, hostName, "0.0.0.0", 0);
-        doors.add(new Door(address(name), 0));
+        doors.add(new Door(network.address(name), 0));
         startFrontEnd(name);
     }
 
     /// Starts one that does not run, on its own machine.
     public void startFrontEnd(String name) throws IOException {
-        start(name, List.of("ip", "netns", "exec", namespace(name)), running(name));
+        startOn(name, running(name));
     }
 
     /// A machine as a place for other servers: that of a node or front end, or a new one, `s` and a number.
     public Host host(String name) throws IOException {
-        if (!machines.contains(name)) {
-            connect(name);
-        }
+        network.connect(name);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        hosts.add(new Host(machine(name + "-host"), address(name), List.of("ip", "netns", "exec", namespace(name))));
+        hosts.add(new Host(machine(name + "-host"), network.address(name), network.enter(name)));
         return hosts.getLast();
     }
 
     /// Has a newcomer admitted, and returns its token; the command ends when the token was used.
     private String admit(String kind, String name) throws IOException {
         List<String> line =
-                List.of(kind, "admit", name, "--dir", operatorFolder().toString(), "--at", network + "1");
+                List.of(kind, "admit", name, "--dir", operatorFolder().toString(), "--at", network.ownAddress());
         Optional<Supplier<String>> inside = begin(line);
         Path output = log(folder.resolve("admit-" + name));
         if (inside.isEmpty()) {
@@ -357,11 +354,26 @@ public final class MachineCluster extends RunningCluster {
 
     /// Starts a node that does not run.
     public void startNode(String node) throws IOException {
+        startOn(node, List.of("node", "run", "--dir", machine(node).toString()));
+    }
+
+    private void startOn(String machine, List<String> arguments) throws IOException {
         // Each of these programs becomes the next one, so the process is the node's own.
-        start(
-                node,
-                List.of("ip", "netns", "exec", namespace(node)),
-                List.of("node", "run", "--dir", machine(node).toString()));
+        List<String> before = new ArrayList<>(network.enter(machine));
+        if (own.contains(Own.CLOCK)) {
+            before.addAll(clock(machine).enter());
+            Optional.ofNullable(running.get(machine)).ifPresent(OwnClock::cleanUpAfter);
+        }
+        start(machine, before, arguments);
+    }
+
+    /// Within a second its time of day is so far ahead of this machine's, in whole seconds.
+    public void setClock(String machine, Duration offset) throws IOException {
+        clock(machine).set(offset);
+    }
+
+    private OwnClock clock(String machine) {
+        return new OwnClock(folder.resolve(machine + ".clock"));
     }
 
     /// Gives a dead node a new disk: it joins again under its name, and is started.
@@ -388,26 +400,22 @@ public final class MachineCluster extends RunningCluster {
 
     /// Takes a machine off the network; what it sends vanishes.
     public void cut(String node) throws IOException {
-        var _ = ip("link", "set", port(node), "down");
+        network.link(node, "down");
     }
 
     /// Puts it back.
     public void mend(String node) throws IOException {
-        var _ = ip("link", "set", port(node), "up");
+        network.link(node, "up");
     }
 
     /// Takes it off the network of these other machines; front ends still reach it.
     public void separate(String node, List<String> others) throws IOException {
-        for (String other : others) {
-            var _ = ip("-n", namespace(node), "route", "add", "blackhole", address(other) + "/32");
-        }
+        network.blackholes(node, "add", others);
     }
 
     /// Undoes [#separate].
     public void reunite(String node, List<String> others) throws IOException {
-        for (String other : others) {
-            var _ = ip("-n", namespace(node), "route", "delete", "blackhole", address(other) + "/32");
-        }
+        network.blackholes(node, "delete", others);
     }
 
     /// From now on every write to its disk hangs.
@@ -497,19 +505,6 @@ public final class MachineCluster extends RunningCluster {
         return folder.resolve(name);
     }
 
-    private String address(String machine) {
-        int first = machine.startsWith("f") ? FIRST_FRONT_END : machine.startsWith("s") ? FIRST_SITE : FIRST_HOST;
-        return network + (first + Integer.parseInt(machine.substring(1)));
-    }
-
-    private String namespace(String node) {
-        return tag + "-" + node;
-    }
-
-    private String port(String node) {
-        return tag + node;
-    }
-
     /// An address on the machines' network that none of them has, and that is reached from here.
     public String spareAddress() {
         return spareAddress(0);
@@ -519,36 +514,33 @@ public final class MachineCluster extends RunningCluster {
     ///
     /// @param number up to 50
     public String spareAddress(int number) {
-        return network + (SPARE_HOST + number);
+        return network.spareAddress(number);
     }
 
     /// Addresses that a machine has now, as `ip` shows them.
     public String addressesOf(String node) throws IOException {
-        return ip("-n", namespace(node), "-o", "-4", "addr", "show", "dev", "eth0");
+        return network.addressesOf(node);
     }
 
     @Override
     public List<InetSocketAddress> smtpDoors() {
-        return doors.stream()
-                .map(door -> new InetSocketAddress(door.address(), door.basePort() + 25))
-                .toList();
+        return doors(25);
+    }
+
+    /// Where IMAP is spoken, for each front end in the order in which they were added.
+    public List<InetSocketAddress> imapDoors() {
+        return doors(143);
     }
 
     @Override
     public InetSocketAddress imapDoor(String user) {
-        Door door = doors.get(Math.floorMod(user.hashCode(), doors.size()));
-        return new InetSocketAddress(door.address(), door.basePort() + 143);
+        return imapDoors().get(Math.floorMod(user.hashCode(), doors.size()));
     }
 
-    static String ip(String... arguments) throws IOException {
-        List<String> line = new ArrayList<>(List.of("ip"));
-        line.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (!Processes.ended(process, ENDED_LIMIT) || process.exitValue() != 0) {
-            throw new IOException(String.join(" ", line) + ": " + output.strip());
-        }
-        return output;
+    private List<InetSocketAddress> doors(int port) {
+        return doors.stream()
+                .map(door -> new InetSocketAddress(door.address(), door.basePort() + port))
+                .toList();
     }
 
     // ---- the end
@@ -560,8 +552,10 @@ public final class MachineCluster extends RunningCluster {
         disks.values().forEach(MachineCluster::goOn);
         running.values().forEach(process -> Processes.ended(process, ENDED_LIMIT));
         disks.values().forEach(MachineCluster::unmount);
-        machines.forEach(machine -> quietly("netns", "delete", namespace(machine)));
-        quietly("link", "delete", tag);
+        if (own.contains(Own.CLOCK)) {
+            running.values().forEach(OwnClock::cleanUpAfter);
+        }
+        network.remove();
     }
 
     /// Else its process could not end.
@@ -576,15 +570,6 @@ public final class MachineCluster extends RunningCluster {
     private static void unmount(LoopDisk disk) {
         try {
             disk.close();
-        } catch (IOException e) {
-            System.err.println("machines: " + e.getMessage());
-        }
-    }
-
-    /// What was not made cannot be taken away.
-    private static void quietly(String... arguments) {
-        try {
-            var _ = ip(arguments);
         } catch (IOException e) {
             System.err.println("machines: " + e.getMessage());
         }

@@ -31,15 +31,15 @@ record OwnBridge(String name, String network) {
 
     private boolean made() throws IOException {
         try {
-            var _ = MachineCluster.ip("link", "add", name, "type", "bridge");
+            var _ = MachineNetwork.ip("link", "add", name, "type", "bridge");
         } catch (IOException e) {
             if (Files.exists(Path.of("/sys/class/net", name))) {
                 return false;
             }
             throw e;
         }
-        var _ = MachineCluster.ip("addr", "add", network + "1/24", "dev", name);
-        var _ = MachineCluster.ip("link", "set", name, "up");
+        var _ = MachineNetwork.ip("addr", "add", network + "1/24", "dev", name);
+        var _ = MachineNetwork.ip("link", "set", name, "up");
         return true;
     }
 }

@@ -150,6 +150,13 @@ public final class Processes {
         return number(pid, "status", "Threads");
     }
 
+    /// How many files and sockets it has open; 0 if it is gone.
+    public static long openFiles(long pid) {
+        String[] descriptors =
+                PROC.resolve(Long.toString(pid)).resolve("fd").toFile().list();
+        return descriptors == null ? 0 : descriptors.length;
+    }
+
     private static long number(long pid, String file, String line) {
         Matcher matcher = NUMBERS.matcher(
                 read(PROC.resolve(Long.toString(pid)).resolve(file)).orElse(""));

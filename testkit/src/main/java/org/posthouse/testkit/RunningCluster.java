@@ -54,7 +54,7 @@ public abstract class RunningCluster implements AutoCloseable {
     final Path root;
     final Path folder;
     private final Map<String, String> environment;
-    private Thread hook = new Thread();
+    private Optional<Thread> hook = Optional.empty();
     private boolean keep;
 
     /// @param root where `./posthouse` is
@@ -109,8 +109,14 @@ public abstract class RunningCluster implements AutoCloseable {
 
     /// Lets it end with this process, closed or not.
     final void endsWithThisProcess() {
-        hook = new Thread(this::end, "end-cluster");
-        Runtime.getRuntime().addShutdownHook(hook);
+        hook = Optional.of(new Thread(this::end, "end-cluster"));
+        hook.ifPresent(Runtime.getRuntime()::addShutdownHook);
+    }
+
+    /// Lets it run on while this process shuts down. The caller has a shutdown hook that closes it.
+    public final void outlivesShutdown() {
+        hook.ifPresent(Runtime.getRuntime()::removeShutdownHook);
+        hook = Optional.empty();
     }
 
     /// Leaves the folder in place at the end, for finding out why something failed.
@@ -123,7 +129,7 @@ public abstract class RunningCluster implements AutoCloseable {
     public final void close() throws IOException {
         end();
         try {
-            Runtime.getRuntime().removeShutdownHook(hook);
+            hook.ifPresent(Runtime.getRuntime()::removeShutdownHook);
         } catch (IllegalStateException _) {
             // The JVM is going down already: the hook has run, or runs now.
             keep = true;

@@ -1,0 +1,110 @@
+package org.posthouse.testkit;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The network of a [MachineCluster]: a namespace for each machine, all on one bridge. A machine's name is a letter
+/// (`n` for a node, `f` for a front end, `s` for another site) and a number, which give its address.
+final class MachineNetwork {
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final int FIRST_HOST = 10;
+    private static final int FIRST_FRONT_END = 100;
+    private static final int FIRST_SITE = 150;
+    private static final int SPARE_HOST = 200;
+    /// RFC 2544 section C.2.2: for measurements, never routed.
+    private static final String NETWORKS = "198.18.";
+
+    private final OwnBridge bridge;
+    private final List<String> machines = new ArrayList<>();
+
+    MachineNetwork() throws IOException {
+        bridge = OwnBridge.add("ph", NETWORKS);
+    }
+
+    /// Adds a machine, unless it is there.
+    void connect(String machine) throws IOException {
+        if (machines.contains(machine)) {
+            return;
+        }
+        String namespace = namespace(machine);
+        var _ = ip("netns", "add", namespace);
+        machines.add(machine);
+        var _ = ip("link", "add", port(machine), "type", "veth", "peer", "name", "eth0", "netns", namespace);
+        var _ = ip("link", "set", port(machine), "master", bridge.name(), "up");
+        var _ = ip("-n", namespace, "addr", "add", address(machine) + "/24", "dev", "eth0");
+        var _ = ip("-n", namespace, "link", "set", "eth0", "up");
+        var _ = ip("-n", namespace, "link", "set", "lo", "up");
+    }
+
+    /// What a command begins with to run on a machine.
+    List<String> enter(String machine) {
+        return List.of("ip", "netns", "exec", namespace(machine));
+    }
+
+    /// @param state `up` or `down`
+    void link(String machine, String state) throws IOException {
+        var _ = ip("link", "set", port(machine), state);
+    }
+
+    /// @param change `add` or `delete`
+    void blackholes(String machine, String change, List<String> others) throws IOException {
+        for (String other : others) {
+            var _ = ip("-n", namespace(machine), "route", change, "blackhole", address(other) + "/32");
+        }
+    }
+
+    String address(String machine) {
+        int first = machine.startsWith("f") ? FIRST_FRONT_END : machine.startsWith("s") ? FIRST_SITE : FIRST_HOST;
+        return bridge.network() + (first + Integer.parseInt(machine.substring(1)));
+    }
+
+    /// That of this process.
+    String ownAddress() {
+        return bridge.network() + "1";
+    }
+
+    String spareAddress(int number) {
+        return bridge.network() + (SPARE_HOST + number);
+    }
+
+    String addressesOf(String machine) throws IOException {
+        return ip("-n", namespace(machine), "-o", "-4", "addr", "show", "dev", "eth0");
+    }
+
+    private String namespace(String machine) {
+        return bridge.name() + "-" + machine;
+    }
+
+    private String port(String machine) {
+        return bridge.name() + machine;
+    }
+
+    /// Takes the namespaces and the bridge away.
+    void remove() {
+        machines.forEach(machine -> quietly("netns", "delete", namespace(machine)));
+        quietly("link", "delete", bridge.name());
+    }
+
+    /// What was not made cannot be taken away.
+    private static void quietly(String... arguments) {
+        try {
+            var _ = ip(arguments);
+        } catch (IOException e) {
+            System.err.println("machines: " + e.getMessage());
+        }
+    }
+
+    static String ip(String... arguments) throws IOException {
+        List<String> line = new ArrayList<>(List.of("ip"));
+        line.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (!Processes.ended(process, LIMIT) || process.exitValue() != 0) {
+            throw new IOException(String.join(" ", line) + ": " + output.strip());
+        }
+        return output;
+    }
+}
