@@ -41,6 +41,8 @@ import picocli.CommandLine.Spec;
             FullDisk.class,
             SickDisks.class,
             Machines.class,
+            Soak.class,
+            CheckHistory.class,
             Logins.class,
             Idle.class,
             Starve.class,

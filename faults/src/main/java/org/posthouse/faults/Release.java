@@ -68,7 +68,8 @@ final class Release implements Callable<Integer> {
             "kept-clients --rounds 9",
             "public-address --rounds 10",
             "pacemaker --rounds 5",
-            "starve --minutes 60");
+            "starve --minutes 60",
+            "soak");
 
     private static final int NOTHING_TRIED = 2;
 

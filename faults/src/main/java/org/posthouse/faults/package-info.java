@@ -5,6 +5,9 @@
 /// and lets the [Ledger] compare every answer with what is there. An *expectation* that fails fails the campaign; a
 /// *goal* (a time, a ratio) is printed, and fails it under `--strict` only.
 ///
+/// [Soak] runs for hours, so its clients keep no ledger. They write a [ClientHistory], which stays below `--dir`, and a
+/// [HistoryChecker] judges it afterwards.
+///
 /// Promises: every wait has a deadline; every process of the cluster is ended, by its id, also when the campaign
 /// fails; the same seed makes the same choices.
 ///
