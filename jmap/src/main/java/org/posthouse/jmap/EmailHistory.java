@@ -91,7 +91,8 @@ final class EmailHistory {
                 if (gone.numbers() == null) {
                     MessageRow row = store.message(mailbox.id(), gone.uid())
                             .orElseThrow(() -> MethodException.cannotCalculateChanges("this state is too old"));
-                    gone = gone.with(row, Ids.of(store, List.of(row)).getFirst());
+                    gone = gone.with(
+                            row, index.collisions.numbers(store, List.of(row)).getFirst());
                     mailbox.gone.set(at, gone);
                 }
                 Touched email = touch(gone.numbers().email(), gone.numbers().thread());

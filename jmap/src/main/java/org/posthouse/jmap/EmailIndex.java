@@ -6,9 +6,11 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,17 +47,20 @@ final class EmailIndex {
     final ReentrantLock lock = new ReentrantLock();
     final long generation;
     final QueryResults results = new QueryResults();
+    final IdCollisions collisions;
 
     private final SortedMap<ModSeqs.Key, IndexedMailbox> mailboxes = new TreeMap<>();
     private final Map<ModSeqs.Key, IndexedMailbox> departed = new HashMap<>(); // deleted, or not readable any more
     private final Map<Long, IndexedEmail> emails = new HashMap<>();
     private final Map<Long, IndexedEmail> threads = new HashMap<>(); // the first of each
     private final Set<Long> uncounted = new HashSet<>(); // threads that are being changed
+    private final SequencedSet<IndexedEmail> uncompared = new LinkedHashSet<>(); // that have got another body
     private final Map<Flags, Flags> sharedFlags = new HashMap<>();
     private MailboxTree tree;
 
-    EmailIndex(long generation) {
+    EmailIndex(long generation, IdCollisions collisions) {
         this.generation = generation;
+        this.collisions = collisions;
     }
 
     // ---- reading
@@ -125,6 +130,7 @@ final class EmailIndex {
 
     /// Catches up with all that was applied before this call.
     void follow(MailStore store, Supplier<MailboxTree> trees) throws IOException {
+        collisions.load(store, generation);
         if (gone() > GONE_MAX) {
             departed.clear();
             mailboxes.values().forEach(mailbox -> {
@@ -139,6 +145,11 @@ final class EmailIndex {
                 tree = trees.get();
                 again = follow(store);
             }
+            while (!uncompared.isEmpty()) {
+                separate(store, uncompared.getFirst());
+                uncompared.removeFirst();
+            }
+            collisions.comparedUpTo(store, modSeqs());
         } finally {
             uncounted.forEach(thread -> count(thread, 1));
             uncounted.clear();
@@ -217,11 +228,11 @@ final class EmailIndex {
         return mailbox.modSeq;
     }
 
-    private static List<Row> rows(MailStore store, IndexedMailbox mailbox, List<MessageRow> stored) throws IOException {
+    private List<Row> rows(MailStore store, IndexedMailbox mailbox, List<MessageRow> stored) throws IOException {
         List<Row> rows = new ArrayList<>(stored.size());
         for (int first = 0; first < stored.size(); first += BATCH_ROWS) {
             List<MessageRow> batch = stored.subList(first, Math.min(stored.size(), first + BATCH_ROWS));
-            List<Ids.Numbers> numbers = Ids.of(store, batch);
+            List<Ids.Numbers> numbers = collisions.numbers(store, batch);
             for (int i = 0; i < batch.size(); i++) {
                 rows.add(new Row(mailbox, batch.get(i), numbers.get(i)));
             }
@@ -270,26 +281,51 @@ final class EmailIndex {
         departed.put(key, mailbox);
     }
 
+    /// Makes other emails of those messages whose content is not the email's.
+    private void separate(MailStore store, IndexedEmail email) throws IOException {
+        List<Row> copies = email.copies();
+        if (copies.size() > 1 && collisions.collide(store, email.number, copies)) {
+            for (Row row : copies) {
+                long number = collisions.number(store, email.number, row.bodyId);
+                if (number != email.number) {
+                    detach(row);
+                    row.email = email.renumbered(number);
+                    attach(row);
+                }
+            }
+        }
+    }
+
     private void add(Row row) {
+        row.flags = shared(row.flags);
+        row.shownUntil = row.shown() ? Long.MAX_VALUE : 0;
+        row.mailbox.rows.add(row);
+        attach(row);
+    }
+
+    private void attach(Row row) {
         IndexedEmail known = emails.putIfAbsent(row.email.number, row.email);
         IndexedEmail email = known == null ? row.email : known;
         touch(email);
         if (known == null) {
             email.nextInThread = threads.put(email.thread, email);
+        } else if (known.rows.bodyId != row.bodyId) {
+            uncompared.add(known);
         }
         row.email = email;
-        row.flags = shared(row.flags);
-        row.shownUntil = row.shown() ? Long.MAX_VALUE : 0;
         row.nextCopy = email.rows;
         email.rows = row;
-        row.mailbox.rows.add(row);
     }
 
     private void remove(Row row, long modSeq) {
-        IndexedEmail email = row.email;
-        touch(email);
         row.mailbox.gone.add(Gone.of(row, modSeq));
         row.mailbox.unlink(row);
+        detach(row);
+    }
+
+    private void detach(Row row) {
+        IndexedEmail email = row.email;
+        touch(email);
         email.remove(row);
         if (email.rows == null) {
             emails.remove(email.number);

@@ -35,7 +35,7 @@ final class EmailIndexes {
             if (found != null && found.index.generation == generation) {
                 return found.index;
             }
-            EmailIndex index = new EmailIndex(generation);
+            EmailIndex index = new EmailIndex(generation, new IdCollisions(name.user, name.accountId));
             keep(name, new Kept(index, 1));
             return index;
         } finally {

@@ -25,7 +25,8 @@ import org.posthouse.mailstore.StoreException;
 /// - A mailbox has its MAILBOXID (RFC 8474). A restore makes a new mailbox, and notes in it the number that the
 ///   saved one had first ([MailboxTree]).
 /// - An email has a hash of its content and date. IMAP's EMAILID would not do, since a restore numbers bodies anew.
-///   So messages of the same bytes and the same date are one email, however they came.
+///   So messages of the same bytes and the same date are one email, however they came. Others that get the same
+///   hash are told apart by [IdCollisions].
 /// - A thread has IMAP's THREADID.
 final class Ids {
     /// Of the public folders.
@@ -70,7 +71,12 @@ final class Ids {
     }
 
     /// The numbers of a message's email and thread.
-    record Numbers(long email, long thread) {}
+    record Numbers(long email, long thread) {
+        /// An email that names no Message ID is a thread of its own.
+        Numbers withEmail(long other) {
+            return new Numbers(other, thread == email ? other : thread);
+        }
+    }
 
     /// Of some messages, in their order; also of expunged ones whose rows are still there.
     static List<Numbers> of(MailStore store, List<MessageRow> rows) throws IOException {
@@ -86,15 +92,20 @@ final class Ids {
                 messageId = Objects.toString(summaries.get(i).headers().first("Message-ID"), "");
                 thread = summaries.get(i).threadId().map(id -> number('T', id)).orElse(0L);
             } catch (StoreException e) {
-                if (e.kind() != StoreException.Kind.GONE && e.kind() != StoreException.Kind.CORRUPT) {
-                    throw e; // but one lost body must not shut a user out of all the others
-                }
+                requireLost(e);
             }
             long email = emailNumber(
                     row.internalDateSeconds(), row.size(), checksums.getOrDefault(row.bodyId(), 0), messageId);
             all.add(new Numbers(email, thread == 0 ? email : thread));
         }
         return all;
+    }
+
+    /// Throws it unless a body is gone or damaged: one lost body must not shut a user out of all the others.
+    static void requireLost(StoreException e) {
+        if (e.kind() != StoreException.Kind.GONE && e.kind() != StoreException.Kind.CORRUPT) {
+            throw e;
+        }
     }
 
     /// @param messageId the value of that field, `""` for none
@@ -130,12 +141,16 @@ final class Ids {
 
     /// SHA-256.
     static ByteBuffer hash(byte[]... pieces) {
+        MessageDigest digest = sha256();
+        for (byte[] piece : pieces) {
+            digest.update(piece);
+        }
+        return ByteBuffer.wrap(digest.digest());
+    }
+
+    static MessageDigest sha256() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (byte[] piece : pieces) {
-                digest.update(piece);
-            }
-            return ByteBuffer.wrap(digest.digest());
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

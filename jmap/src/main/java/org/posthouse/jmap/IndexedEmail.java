@@ -58,7 +58,7 @@ final class IndexedEmail {
             this.modSeq = stored.modSeq();
             this.shownFrom = stored.savedModSeq();
             this.flags = stored.flags();
-            this.email = new IndexedEmail(numbers, stored);
+            this.email = new IndexedEmail(numbers, stored.internalDateSeconds(), stored.size());
         }
 
         void change(long newModSeq, Flags newFlags) {
@@ -77,11 +77,25 @@ final class IndexedEmail {
         }
     }
 
-    private IndexedEmail(Ids.Numbers numbers, MessageRow stored) {
+    private IndexedEmail(Ids.Numbers numbers, long receivedAt, long size) {
         this.number = numbers.email();
         this.thread = numbers.thread();
-        this.receivedAt = stored.internalDateSeconds();
-        this.size = stored.size();
+        this.receivedAt = receivedAt;
+        this.size = size;
+    }
+
+    /// One like it under another number, without messages.
+    IndexedEmail renumbered(long other) {
+        return new IndexedEmail(new Ids.Numbers(number, thread).withEmail(other), receivedAt, size);
+    }
+
+    /// Its messages, also those that are not shown.
+    List<Row> copies() {
+        List<Row> copies = new ArrayList<>(2);
+        for (Row row = rows; row != null; row = row.nextCopy) {
+            copies.add(row);
+        }
+        return copies;
     }
 
     /// Whether any of its messages that are shown is so.
@@ -130,8 +144,7 @@ final class IndexedEmail {
         before.nextCopy = gone.nextCopy;
     }
 
-    /// The body that is read: the oldest. Who may add to one mailbox can forge a checksum, and so an id ([Ids]), and
-    /// must not change thereby what an email in another says.
+    /// The body that is read: the oldest, which the text index is most likely to have.
     long bodyId() {
         long oldest = rows.bodyId;
         for (Row row = rows.nextCopy; row != null; row = row.nextCopy) {

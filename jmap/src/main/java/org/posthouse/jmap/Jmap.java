@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.imap.FullText;
 import org.posthouse.mailstore.Epoch;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
 
@@ -40,6 +38,7 @@ public final class Jmap implements AutoCloseable {
     private final EmailIndexes indexes;
     private final AccountQuota quotas;
     private final Journal journal = new Journal(InstantSource.system());
+    private final ChangedFolders changedFolders = new ChangedFolders();
     private final Map<String, JmapMethod> methods = new HashMap<>();
     private final ObjectNode capabilities;
 
@@ -131,40 +130,24 @@ public final class Jmap implements AutoCloseable {
         return response;
     }
 
-    /// For push (RFC 8620 section 7.1): by account and type. Needs no index.
-    public Map<String, Map<String, String>> states(JmapCaller caller) {
-        Epoch epoch = caller.store().enter();
-        Map<String, Map<String, String>> all = new LinkedHashMap<>();
-        for (MailAccount account : accounts(caller)) {
-            Map<String, String> states = new TreeMap<>(extension.states(account));
-            states.put("Mailbox", account.mailboxState());
-            states.put("Email", account.emailState());
-            states.put("Thread", account.emailState());
-            states.put("EmailDelivery", account.tree().deliveryState());
-            if (account.personal()) {
-                states.put("Quota", quotas.of(account).state());
-            }
-            all.put(account.id(), states);
-        }
-        caller.store().confirm(epoch);
-        return all;
+    /// For push. Calls back when the states may have changed, on the thread that applies the log: it has to return at
+    /// once.
+    public StateWatch watch(JmapCaller caller, Runnable changed) {
+        return new StateWatch(this, caller, changedFolders, changed);
     }
 
-    /// Calls back when [#states] may have changed, on the thread that applies the log: it has to return at once.
-    public MailStore.Watch watch(JmapCaller caller, Runnable changed) {
-        MailStore.Watch own = caller.store().watches().user(caller.user(), changed);
-        try {
-            MailStore.Watch folders = caller.store().watches().user(Mailbox.PUBLIC, changed);
-            MailStore.Watch memos = journal.watch(caller.user(), changed);
-            return () -> {
-                own.close();
-                memos.close();
-                folders.close();
-            };
-        } catch (StoreException e) {
-            own.close();
-            throw e;
+    /// By type.
+    Map<String, String> states(MailAccount account) {
+        Map<String, String> states = new TreeMap<>(extension.states(account));
+        String emails = account.emailState();
+        states.put("Mailbox", account.mailboxState());
+        states.put("Email", emails);
+        states.put("Thread", emails);
+        states.put("EmailDelivery", account.tree().deliveryState());
+        if (account.personal()) {
+            states.put("Quota", quotas.of(account).state());
         }
+        return states;
     }
 
     /// One of a user's accounts. Whoever reads it confirms.
@@ -215,5 +198,6 @@ public final class Jmap implements AutoCloseable {
     @Override
     public void close() {
         indexes.drop(this);
+        changedFolders.close();
     }
 }

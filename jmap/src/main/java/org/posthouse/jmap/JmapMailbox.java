@@ -34,4 +34,8 @@ public record JmapMailbox(
     ModSeqs.Key key() {
         return new ModSeqs.Key(mailbox.id(), number);
     }
+
+    JmapMailbox withStatus(MailboxStatus newer) {
+        return new JmapMailbox(number, mailbox, newer, rights, parentId, name, role, sortOrder, subscribed);
+    }
 }

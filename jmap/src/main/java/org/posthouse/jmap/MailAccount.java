@@ -24,9 +24,6 @@ public final class MailAccount {
     private MailboxTree tree; // null until it is read
     private EmailIndex index; // null until it has caught up
 
-    /// The ids that a message has, or had.
-    public record Identified(String id, String threadId) {}
-
     interface Reading<T> {
         T from(EmailIndex index) throws IOException;
     }
@@ -84,10 +81,18 @@ public final class MailAccount {
         return read(known -> known.shown(id).map(IndexedEmail::snapshot));
     }
 
+    /// The id that a message will have once it is stored with this `receivedAt`.
+    String emailId(MessageSurvey message, long seconds) throws IOException {
+        return Ids.email(
+                read(known -> known.collisions.foreseen(store, known, message.emailNumber(seconds), message.digest())));
+    }
+
     /// Of any row of the store, without the index.
-    public Identified identify(MessageRow row) throws IOException {
-        Ids.Numbers numbers = Ids.of(store, List.of(row)).getFirst();
-        return new Identified(Ids.email(numbers.email()), Ids.thread(numbers.thread()));
+    String threadId(MessageRow row, String emailId) throws IOException {
+        return Ids.thread(Ids.of(store, List.of(row))
+                .getFirst()
+                .withEmail(Ids.number('M', emailId))
+                .thread());
     }
 
     /// Reads an email's structure. Close it.
@@ -110,6 +115,11 @@ public final class MailAccount {
     /// The state of the type Mailbox.
     public String mailboxState() {
         return tree().state(tree().modSeqs());
+    }
+
+    /// In place of reading it.
+    void use(MailboxTree known) {
+        tree = known;
     }
 
     MailboxTree tree() {

@@ -122,6 +122,31 @@ record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
                 .findFirst();
     }
 
+    /// The same mailboxes, with the status of some read again; empty if it has none of those.
+    ///
+    /// @param ids in the store
+    Optional<MailboxTree> withStatusOf(MailStore store, List<Long> ids) {
+        Set<Long> wanted = Set.copyOf(ids);
+        List<JmapMailbox> stale = all().stream()
+                .filter(each -> wanted.contains(each.mailbox().id()))
+                .toList();
+        if (stale.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, JmapMailbox> newer = new LinkedHashMap<>(byId);
+        for (JmapMailbox each : stale) {
+            try {
+                newer.put(each.id(), each.withStatus(store.status(each.mailbox().id())));
+            } catch (StoreException e) {
+                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
+                    throw e;
+                }
+                newer.remove(each.id());
+            }
+        }
+        return Optional.of(new MailboxTree(generation, newer));
+    }
+
     Collection<JmapMailbox> all() {
         return byId.values();
     }

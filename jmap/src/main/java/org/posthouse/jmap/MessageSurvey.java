@@ -2,6 +2,8 @@ package org.posthouse.jmap;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.posthouse.mail.Headers;
@@ -10,6 +12,8 @@ import org.posthouse.mail.Headers;
 final class MessageSurvey extends OutputStream {
     private final ByteArrayOutputStream begin = new ByteArrayOutputStream();
     private final CRC32C checksum = new CRC32C();
+    private final MessageDigest sha = Ids.sha256();
+    private String digest; // null until it is asked for
     private Headers header; // null until it is asked for
     private long size;
     private boolean nul;
@@ -23,6 +27,7 @@ final class MessageSurvey extends OutputStream {
     public void write(byte[] bytes, int from, int length) {
         begin.write(bytes, from, Math.min(length, Headers.BLOCK_BYTES_MAX - begin.size()));
         checksum.update(bytes, from, length);
+        sha.update(bytes, from, length);
         size += length;
         for (int at = from; at < from + length; at++) {
             nul |= bytes[at] == 0;
@@ -42,9 +47,15 @@ final class MessageSurvey extends OutputStream {
         return header;
     }
 
-    /// The id that it has with this `receivedAt`.
-    String emailId(long seconds) {
+    /// Its SHA-256, in hexadecimal.
+    String digest() {
+        digest = digest == null ? HexFormat.of().formatHex(sha.digest()) : digest;
+        return digest;
+    }
+
+    /// The number that it has with this `receivedAt`, unless other content holds that.
+    long emailNumber(long seconds) {
         String messageId = Objects.toString(header().first("Message-ID"), "");
-        return Ids.email(Ids.emailNumber(seconds, size, (int) checksum.getValue(), messageId));
+        return Ids.emailNumber(seconds, size, (int) checksum.getValue(), messageId);
     }
 }

@@ -85,7 +85,7 @@ record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
     ///
     /// @throws MethodException `cannotCalculateChanges`
     ModSeqs earlier(String state) {
-        ModSeqs then = state.equals(state()) ? this : state.startsWith("S") ? parse(state) : recall(state);
+        ModSeqs then = state.equals(state()) ? this : named(state);
         if (then == null) {
             throw MethodException.cannotCalculateChanges("this state is not known");
         }
@@ -95,6 +95,11 @@ record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
             throw MethodException.cannotCalculateChanges("this state is from before a restore");
         }
         return then;
+    }
+
+    /// What a state says; null if that is not known.
+    static ModSeqs named(String state) {
+        return state.startsWith("S") ? parse(state) : recall(state);
     }
 
     private static ModSeqs recall(String name) {

@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.NewPart;
 import org.posthouse.mailstore.Action;
@@ -68,7 +67,7 @@ final class NewEmails {
     /// Notes refusals in the answer.
     Plan plan(MailboxAssignment placement, Instant now, SetAnswer answer) throws IOException {
         Map<List<Target>, List<Planned>> batches = new LinkedHashMap<>();
-        Set<String> ids = new HashSet<>();
+        Map<String, String> ids = new HashMap<>(); // with the digests of their messages
         WriteBudget budget = new WriteBudget();
         for (Map.Entry<String, ObjectNode> each : create.entrySet()) {
             try {
@@ -81,7 +80,7 @@ final class NewEmails {
                 List<JmapMailbox> mailboxes = placement.mailboxes(metadata.json());
                 Planned email = planned(each.getKey(), metadata, mailboxes, message, now, ids);
                 placement.admit(mailboxes, List.of(), email.size());
-                ids.add(email.id());
+                ids.put(email.id(), message.digest());
                 List<Target> targets = mailboxes.stream()
                         .map(mailbox ->
                                 new Target(mailbox.id(), mailbox.mailbox().id()))
@@ -105,7 +104,7 @@ final class NewEmails {
             List<JmapMailbox> mailboxes,
             MessageSurvey message,
             Instant now,
-            Set<String> ids)
+            Map<String, String> ids)
             throws IOException {
         Flags wanted = MailboxAssignment.flags(metadata.json());
         Flags flags = wanted;
@@ -117,9 +116,12 @@ final class NewEmails {
             throw SetError.invalid("receivedAt", "a year has four digits");
         }
         for (long seconds = given.orElse(now).getEpochSecond(); ; seconds++) {
-            String id = message.emailId(seconds);
-            if (!ids.contains(id) && account.email(id).isEmpty()) {
+            String id = account.emailId(message, seconds);
+            if (!ids.containsKey(id) && account.email(id).isEmpty()) {
                 return new Planned(creationId, id, message.size(), seconds, flags, !flags.equals(wanted));
+            }
+            if (given.isPresent() && !ids.getOrDefault(id, message.digest()).equals(message.digest())) {
+                throw new SetError("invalidEmail", "another email of this call has its checksum; create it alone");
             }
             if (given.isPresent()) {
                 throw new SetError("alreadyExists", "the account has this email").with("existingId", id);
@@ -188,9 +190,7 @@ final class NewEmails {
         ObjectNode created = Jmap.object()
                 .put("id", email.id())
                 .put("blobId", Ids.blob(email.id()))
-                .put(
-                        "threadId",
-                        row.isEmpty() ? null : account.identify(row.get()).threadId())
+                .put("threadId", row.isEmpty() ? null : account.threadId(row.get(), email.id()))
                 .put("size", email.size());
         if (email.flagsLeftOut()) {
             ObjectNode keywords = created.putObject("keywords");

@@ -8,15 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.mail.Flags;
@@ -33,37 +29,6 @@ class EmailGetTest {
                 user.call("Email/get", "{ids: ['%s'], %s}", id, more).at("/list/0");
         assertThat(email.remove("id").textValue()).isEqualTo(id);
         return email;
-    }
-
-    /// Two subjects of one length with the same checksum.
-    private static List<String> colliding() {
-        Random random = new Random(1);
-        Map<Long, String> tried = new HashMap<>();
-        while (true) {
-            String subject = HexFormat.of().toHexDigits(random.nextLong());
-            CRC32C checksum = new CRC32C();
-            checksum.update(subject.getBytes(UTF_8));
-            String other = tried.put(checksum.getValue(), subject);
-            if (other != null) {
-                return List.of(other, subject);
-            }
-        }
-    }
-
-    @Test
-    void aLaterMessageWithTheSameIdDoesNotChangeAnEmail() {
-        List<String> subjects = colliding();
-        user.mailboxId("Open");
-        String id = user.emailId(
-                fixture.append(user.address(), "INBOX", "Subject: " + subjects.get(0) + "\n\n", Flags.NONE, 1));
-        MessageRow later =
-                fixture.append(user.address(), "Open", "Subject: " + subjects.get(1) + "\n\n", Flags.NONE, 1);
-        assertThat(user.emailId(later)).isEqualTo(id);
-        assertThat(get(id, "properties: ['subject']").get("subject").textValue())
-                .isEqualTo(subjects.get(0));
-        assertThat(user.call("Email/query", "{filter: {subject: '%s'}}", subjects.get(0))
-                        .get("ids"))
-                .hasSize(1);
     }
 
     @Test

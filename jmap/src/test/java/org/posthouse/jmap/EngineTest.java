@@ -7,12 +7,18 @@ import static org.posthouse.jmap.JmapFixture.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.folders.FolderChanges;
+import org.posthouse.folders.FolderRole;
+import org.posthouse.folders.FolderSettings;
+import org.posthouse.folders.PublicFolder;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
@@ -20,6 +26,8 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.StoreException;
 
@@ -145,23 +153,25 @@ class EngineTest {
                 new JmapCaller(user.address(), deposed, user.caller().client());
         byte[] request = "{\"using\": [], \"methodCalls\": []}".getBytes(UTF_8);
         assertThatThrownBy(() -> user.jmap().request(caller, "id", request)).hasMessage("deposed");
-        assertThatThrownBy(() -> user.jmap().states(caller)).hasMessage("deposed");
+        try (StateWatch watch = user.jmap().watch(caller, () -> {})) {
+            assertThatThrownBy(watch::states).hasMessage("deposed");
+        }
         assertThatThrownBy(() -> user.jmap().session(caller, "")).hasMessage("deposed");
     }
 
     @Test
     void pushWakesAndHasTheStatesOfGet() {
-        Map<String, String> before = user.jmap().states(user.caller()).get(user.accountId());
+        Map<String, String> before = user.states().get(user.accountId());
         AtomicInteger woken = new AtomicInteger();
         MessageRow row;
         try (MailStore.Watch _ = user.jmap().watch(user.caller(), woken::incrementAndGet)) {
             row = fixture.append(user.address(), "INBOX", "Subject: new\n\n", Flags.NONE, 1);
             assertThat(woken).hasPositiveValue();
         }
-        Map<String, String> delivered = user.jmap().states(user.caller()).get(user.accountId());
+        Map<String, String> delivered = user.states().get(user.accountId());
         fixture.execute(new Action.StoreFlags(
                 row.mailboxId(), UidSet.of(row.uid()), Action.Change.ADD, Flags.of(Flags.SEEN), OptionalLong.empty()));
-        Map<String, String> read = user.jmap().states(user.caller()).get(user.accountId());
+        Map<String, String> read = user.states().get(user.accountId());
         assertThat(read.get("EmailDelivery"))
                 .isEqualTo(delivered.get("EmailDelivery"))
                 .isNotEqualTo(before.get("EmailDelivery"));
@@ -169,6 +179,49 @@ class EngineTest {
             assertThat(user.call(type + "/get", "{}").get("state").textValue())
                     .isEqualTo(read.get(type))
                     .isNotEqualTo(delivered.get(type));
+        }
+    }
+
+    @Test
+    void pushReadsOnlyThePublicFolderThatChanged() {
+        FolderChanges changes = new FolderChanges(fixture.store());
+        List<PublicFolder> folders = Stream.of(" a", " b", " hidden")
+                .map(name -> changes.create(user.accountId() + name, FolderSettings.NONE))
+                .toList();
+        folders.subList(0, 2).forEach(each -> changes.grant(each, user.address(), FolderRole.READER.rights()));
+        user.receive("Subject: own\n\n");
+        List<Long> read = new ArrayList<>();
+        MailStore counting = new ForwardingStore(fixture.store()) {
+            @Override
+            public MailboxStatus status(long mailboxId) {
+                read.add(mailboxId);
+                return super.status(mailboxId);
+            }
+        };
+        try (StateWatch watch = user.jmap()
+                .watch(new JmapCaller(user.address(), counting, user.caller().client()), () -> {})) {
+            var before = watch.states();
+            read.clear();
+            fixture.append(Mailbox.PUBLIC, folders.get(2).name(), "Subject: a\n\n", Flags.NONE, 1);
+            assertThat(watch.states()).isEqualTo(before);
+            assertThat(read).isEmpty();
+            fixture.append(Mailbox.PUBLIC, folders.get(0).name(), "Subject: a\n\n", Flags.NONE, 1);
+            assertThat(watch.states()).isNotEqualTo(before).isEqualTo(user.states());
+            assertThat(read)
+                    .contains(folders.get(0).id())
+                    .doesNotContain(folders.get(1).id());
+            for (Runnable change : List.<Runnable>of(
+                    () -> changes.grant(folders.get(2), user.address(), FolderRole.READER.rights()),
+                    () -> fixture.execute(new Action.Subscribe(
+                            user.address(), "Public/" + folders.get(1).name(), true)),
+                    () -> fixture.execute(
+                            new Action.Delete(Mailbox.PUBLIC, folders.get(0).name())))) {
+                before = watch.states();
+                change.run();
+                assertThat(watch.states().get("public"))
+                        .isNotEqualTo(before.get("public"))
+                        .isEqualTo(user.states().get("public"));
+            }
         }
     }
 

@@ -175,6 +175,13 @@ public final class JmapFixture implements AutoCloseable {
             return new User(address(), engine(Jmap.Extension.NONE));
         }
 
+        /// As a new event stream finds them.
+        public Map<String, Map<String, String>> states() {
+            try (StateWatch watch = jmap.watch(caller, () -> {})) {
+                return watch.states();
+            }
+        }
+
         /// The own account as it is now.
         public MailAccount account() {
             return jmap.account(caller, accountId()).orElseThrow();
@@ -201,7 +208,7 @@ public final class JmapFixture implements AutoCloseable {
 
         public String emailId(MessageRow row) {
             try {
-                return account().identify(row).id();
+                return Ids.email(Ids.of(store, List.of(row)).getFirst().email());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

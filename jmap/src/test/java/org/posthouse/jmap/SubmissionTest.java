@@ -192,14 +192,14 @@ class SubmissionTest extends WritingFixture {
 
     @Test
     void pushHearsOfSettings() {
-        var before = jmap.states(ann.caller()).get(ann.accountId());
         int[] told = {0};
-        try (var _ = jmap.watch(ann.caller(), () -> told[0]++)) {
+        try (StateWatch watch = jmap.watch(ann.caller(), () -> told[0]++)) {
+            var before = watch.states().get(ann.accountId());
+            told[0] = 0;
             ann.call("Identity/set", "{update: {%s: {name: 'Ann'}}}", identity());
+            assertThat(told[0]).isOne();
+            assertThat(watch.states().get(ann.accountId()).get("Identity")).isNotEqualTo(before.get("Identity"));
         }
-        assertThat(told[0]).isOne();
-        assertThat(jmap.states(ann.caller()).get(ann.accountId()).get("Identity"))
-                .isNotEqualTo(before.get("Identity"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.posthouse.jmap.StateWatch;
 
 /// The states that a client wants to be told of, at one moment. Its id has a hash of each, so from the id alone any
 /// owner can tell which of them have changed (RFC 8620, 7.3; RFC 8887, 4.3.5).
@@ -24,12 +25,11 @@ record PushState(List<One> states) {
     /// As it is now.
     ///
     /// @param types with commas between; `*` for all
-    static PushState of(MailVisit visit, String types) {
+    static PushState of(StateWatch watch, String types) {
         List<One> states = new ArrayList<>();
         if (!types.isEmpty()) {
             Predicate<String> wanted = types.equals("*") ? _ -> true : List.of(types.split(","))::contains;
-            visit.jmap()
-                    .states(visit.caller())
+            watch.states()
                     .forEach((account, all) -> all.forEach((type, state) -> {
                         if (wanted.test(type)) {
                             states.add(new One(account, type, state));
@@ -37,6 +37,13 @@ record PushState(List<One> states) {
                     }));
         }
         return new PushState(states);
+    }
+
+    /// The same without a stream.
+    static PushState once(MailVisit visit, String types) {
+        try (StateWatch watch = visit.jmap().watch(visit.caller(), () -> {})) {
+            return of(watch, types);
+        }
     }
 
     String id() {

@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.posthouse.admin.Problem;
 import org.posthouse.frontend.JmapRelay;
+import org.posthouse.jmap.StateWatch;
 import org.posthouse.mailstore.StoreException;
 
 /// One stream of server-sent events that tell of changed states. It begins with an id even if nothing has changed. If
@@ -55,18 +56,18 @@ final class Pushes {
 
     /// Until the stream ends.
     void send() {
-        try (var _ = visit.jmap().watch(visit.caller(), touched::release)) {
-            PushState first = PushState.of(visit, types);
+        try (StateWatch watch = visit.jmap().watch(visit.caller(), touched::release)) {
+            PushState first = PushState.of(watch, types);
             told = visit.header("Last-Event-ID").orElseGet(first::id);
             out = visit.response()
                     .header(HeaderNames.CONTENT_TYPE, "text/event-stream")
                     .header("X-Accel-Buffering", "no") // or nginx would hold the events back
                     .outputStream();
-            stream(first);
+            stream(watch, first);
         }
     }
 
-    private void stream(PushState first) {
+    private void stream(StateWatch watch, PushState first) {
         try {
             boolean changed = tell(first);
             if (!changed) {
@@ -82,7 +83,7 @@ final class Pushes {
                     break;
                 }
                 look |= touched.drainPermits() > 0;
-                changed = look && tell(PushState.of(visit, types));
+                changed = look && tell(PushState.of(watch, types));
                 keepAlive();
             }
             write(JmapRelay.LAST_EVENT);

@@ -82,7 +82,7 @@ record SocketRoute(ApiRoute api) implements MailRoutes {
 
     private static void enablePush(MailVisit visit, Message message) {
         String from = message.pushState == null
-                ? PushState.of(visit, message.dataTypes).id()
+                ? PushState.once(visit, message.dataTypes).id()
                 : message.pushState.matches("[\\w-]{1,2000}") ? message.pushState : "unknown";
         visit.response().header(JmapRelay.PUSH_TYPES, message.dataTypes).header("Last-Event-ID", from);
     }

@@ -1,0 +1,195 @@
+package org.posthouse.jmap;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.posthouse.jmap.IndexedEmail.Row;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.Computing;
+
+/// Keeps different messages with the same number apart: [Ids] has only a checksum of their content, which an author can
+/// forge. Part of an [EmailIndex], and used under its lock.
+///
+/// Bodies that meet under one number are compared. If they differ, the content that was there first holds the number
+/// for good, and any other gets one from its SHA-256. A memo of the reader's names the holder, so that every owner
+/// gives the same ids, also when the holder has gone.
+final class IdCollisions {
+    /// Of an account. Beyond them, ids hold only as long as the index.
+    private static final int MEMOS_MAX = 1000;
+
+    /// After so many, or as many bytes, a memo spares the next owner the work. Imported labels make many equal bodies.
+    static final int COMPARISONS_UNNOTED_MAX = 50;
+
+    private static final long BYTES_UNNOTED_MAX = 16 << 20;
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    private final String user;
+
+    /// Under it, the state up to which bodies were compared; behind it, the ids that have a holder.
+    private final String prefix;
+
+    private final Map<Long, String> holders = new HashMap<>();
+    private ModSeqs compared; // null until the memos are read
+    private int comparisons;
+    private long comparedBytes;
+
+    IdCollisions(String user, String accountId) {
+        this.user = user;
+        this.prefix = "jmap/id/" + accountId + "/";
+    }
+
+    /// Before anything else.
+    void load(MailStore store, long generation) {
+        if (compared == null) {
+            Map<String, String> memos =
+                    new HashMap<>(store.memos().read(store.memos().tableOf(user), prefix, prefix, MEMOS_MAX + 1));
+            compared = Optional.ofNullable(memos.remove(prefix))
+                    .map(ModSeqs::named)
+                    .filter(then -> then.generation() == generation)
+                    .orElse(new ModSeqs(generation, new TreeMap<>()));
+            memos.forEach((key, digest) -> holders.put(Ids.number('M', key.substring(prefix.length())), digest));
+        }
+    }
+
+    /// As [Ids#of], as far as collisions are known.
+    List<Ids.Numbers> numbers(MailStore store, List<MessageRow> rows) throws IOException {
+        List<Ids.Numbers> all = new ArrayList<>(Ids.of(store, rows));
+        for (int i = 0; i < rows.size() && !holders.isEmpty(); i++) {
+            all.set(
+                    i,
+                    all.get(i)
+                            .withEmail(number(
+                                    store, all.get(i).email(), rows.get(i).bodyId())));
+        }
+        return all;
+    }
+
+    /// The number that a body has in place of one.
+    long number(MailStore store, long wanted, long bodyId) throws IOException {
+        return holders.containsKey(wanted)
+                ? digest(store, bodyId).map(digest -> number(wanted, digest)).orElse(wanted)
+                : wanted;
+    }
+
+    private long number(long wanted, String digest) {
+        long number = wanted;
+        while (!holders.getOrDefault(number, digest).equals(digest)) {
+            number = next(number, digest);
+        }
+        return number;
+    }
+
+    /// The number that a message will have once it is stored.
+    long foreseen(MailStore store, EmailIndex index, long wanted, String digest) throws IOException {
+        long number = number(wanted, digest);
+        IndexedEmail there = index.email(number);
+        return there == null || digest(store, there.bodyId()).orElse(digest).equals(digest)
+                ? number
+                : foreseen(store, index, next(number, digest), digest);
+    }
+
+    private static long next(long number, String digest) {
+        return Ids.hash(ByteBuffer.allocate(8).putLong(number).array(), digest.getBytes(US_ASCII))
+                        .getLong()
+                | 1;
+    }
+
+    /// Compares the messages of one email, and notes the holder if they differ.
+    ///
+    /// @return whether they do
+    boolean collide(MailStore store, long number, List<Row> rows) throws IOException {
+        Row first = rows.stream()
+                .min(Comparator.comparing((Row row) -> !isCompared(row)).thenComparingLong(row -> row.bodyId))
+                .orElseThrow();
+        for (Row row : rows) {
+            if (!isCompared(row) && row.bodyId != first.bodyId && differ(store, first.bodyId, row.bodyId)) {
+                Optional<String> digest = digest(store, first.bodyId);
+                if (digest.isPresent() && !holders.containsKey(number)) {
+                    if (holders.size() < MEMOS_MAX) {
+                        remember(store, prefix + Ids.email(number), digest.get());
+                    }
+                    holders.put(number, digest.get());
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isCompared(Row row) {
+        return row.savedModSeq <= compared.of(row.mailbox.seen.key());
+    }
+
+    /// No two messages of this state are one email unless they are equal.
+    void comparedUpTo(MailStore store, ModSeqs state) {
+        compared = state;
+        if (comparisons > COMPARISONS_UNNOTED_MAX || comparedBytes > BYTES_UNNOTED_MAX) {
+            remember(store, prefix, state.used().state());
+            comparisons = 0;
+            comparedBytes = 0;
+        }
+    }
+
+    private void remember(MailStore store, String key, String value) {
+        try {
+            Action.Done _ = store.execute(
+                    CommandId.NONE,
+                    new Action.Remember(store.memos().tableOf(user), new TreeMap<>(Map.of(key, value))),
+                    NumberedActions.DEADLINE);
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.FULL && e.kind() != StoreException.Kind.OVERLOADED) {
+                throw e; // but a store that takes nothing must still be readable
+            }
+        }
+    }
+
+    private boolean differ(MailStore store, long bodyId, long otherId) throws IOException {
+        try (MailStore.Body body = store.bodies().open(bodyId);
+                MailStore.Body other = store.bodies().open(otherId);
+                InputStream one = body.stream(0, body.length());
+                InputStream two = other.stream(0, other.length())) {
+            comparisons++;
+            comparedBytes += body.length();
+            boolean differ = body.length() != other.length();
+            for (long left = body.length(); left > 0 && !differ; left -= CHUNK_BYTES) {
+                differ = !Arrays.equals(one.readNBytes(CHUNK_BYTES), two.readNBytes(CHUNK_BYTES));
+                Computing.giveWay();
+            }
+            return differ;
+        } catch (StoreException e) {
+            Ids.requireLost(e);
+            return false;
+        }
+    }
+
+    /// Empty if the body is lost.
+    private static Optional<String> digest(MailStore store, long bodyId) throws IOException {
+        MessageDigest sha = Ids.sha256();
+        try (MailStore.Body body = store.bodies().open(bodyId);
+                InputStream in = body.stream(0, body.length())) {
+            in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha));
+            return Optional.of(HexFormat.of().formatHex(sha.digest()));
+        } catch (StoreException e) {
+            Ids.requireLost(e);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package org.posthouse.jmap;
+
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.posthouse.folders.PublicFolders;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.StoreException;
+
+/// One user's states, for push (RFC 8620 section 7.1); used by one thread. It needs no index. Every reader is woken
+/// by a change in any public folder, so it then asks the store about that folder alone.
+public final class StateWatch implements MailStore.Watch {
+    /// Rights also come from groups, and the store does not tell when those change.
+    private static final Duration RIGHTS_KEPT_MAX = Duration.ofMinutes(1);
+
+    private final Jmap jmap;
+    private final JmapCaller caller;
+    private final ChangedFolders changedFolders;
+    private final List<MailStore.Watch> watches = new ArrayList<>();
+    private final AtomicBoolean ownChanged = new AtomicBoolean(true);
+    private Map<String, String> ownStates;
+    private Subscriptions subscriptions;
+    private long lastChange;
+
+    /// Soft, since there is one for each stream, however many folders there are.
+    private SoftReference<Folders> folders = new SoftReference<>(null);
+
+    private record Subscriptions(String prefix, List<String> names) {}
+
+    /// The public folders, and what they were read from.
+    private record Folders(
+            PublicMetadata metadata,
+            Subscriptions subscriptions,
+            long readNanos,
+            MailboxTree tree,
+            Map<String, String> states) {}
+
+    StateWatch(Jmap jmap, JmapCaller caller, ChangedFolders changedFolders, Runnable changed) {
+        this.jmap = jmap;
+        this.caller = caller;
+        this.changedFolders = changedFolders;
+        Runnable own = () -> {
+            ownChanged.set(true);
+            changed.run();
+        };
+        try {
+            watches.add(caller.store().watches().user(caller.user(), own));
+            watches.add(caller.store().watches().user(Mailbox.PUBLIC, changed));
+            watches.add(jmap.journal().watch(caller.user(), own));
+        } catch (StoreException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /// By account and type. After a failure the watch is of no use any more.
+    public Map<String, Map<String, String>> states() {
+        MailStore store = caller.store();
+        Epoch epoch = store.enter();
+        String ownId = Ids.account(caller.user());
+        if (ownChanged.getAndSet(false)) {
+            ownStates = jmap.states(jmap.account(caller, ownId).orElseThrow());
+            subscriptions = new Subscriptions(
+                    new PublicFolders(store).prefix(caller.user()),
+                    store.users().subscriptions(caller.user()));
+        }
+        Map<String, Map<String, String>> all = new LinkedHashMap<>(Map.of(ownId, ownStates));
+        jmap.account(caller, Ids.PUBLIC_ACCOUNT).ifPresent(account -> all.put(account.id(), publicStates(account)));
+        store.confirm(epoch);
+        return all;
+    }
+
+    private Map<String, String> publicStates(MailAccount account) {
+        PublicMetadata metadata = account.store().metadata().ofPublicFolders();
+        changedFolders.watch(account.store(), metadata);
+        ChangedFolders.Since since = changedFolders.since(lastChange);
+        lastChange = since.upTo();
+        long now = System.nanoTime();
+        Optional<Folders> kept = Optional.ofNullable(folders.get())
+                .filter(last -> last.metadata == metadata && last.subscriptions.equals(subscriptions))
+                .filter(last -> now - last.readNanos < RIGHTS_KEPT_MAX.toNanos());
+        if (kept.isPresent()) {
+            Optional<MailboxTree> newer = kept.get().tree.withStatusOf(account.store(), since.folders());
+            if (newer.isEmpty()) {
+                return kept.get().states;
+            }
+            account.use(newer.get());
+        }
+        Map<String, String> states = jmap.states(account);
+        long readNanos = kept.map(Folders::readNanos).orElse(now);
+        folders = new SoftReference<>(new Folders(metadata, subscriptions, readNanos, account.tree(), states));
+        return states;
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(MailStore.Watch::close);
+    }
+}
