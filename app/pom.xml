@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>agent</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>certificates</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>frontend</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>fulltext</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>imap</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>pop3</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId></dependency>

@@ -6,9 +6,9 @@ import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
 
 /// What a search has found, as of one moment. Immutable; needs no file.
-public final class Matches {
+final class Matches {
     /// Of a body that is not in the index, or of which nothing is known there.
-    public static final int UNKNOWN = -1;
+    static final int UNKNOWN = -1;
 
     private final List<Segment> segments;
 
@@ -46,7 +46,7 @@ public final class Matches {
     }
 
     /// How relevant a body is: 1 to 100, 0 if it does not fit, [#UNKNOWN] if it has to be read to know.
-    public int relevance(long body) {
+    int relevance(long body) {
         for (Segment segment : segments) {
             int document = segment.document(body);
             if (document >= 0) {

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// A failure to read or write is an [IOException], or what Lucene throws unchecked; the index is to be closed then, and
 /// made anew ([#delete]).
-public final class TextIndex implements AutoCloseable {
+final class TextIndex implements AutoCloseable {
     static final String HEADER = "header";
     static final String REST = "rest";
 
@@ -81,7 +81,7 @@ public final class TextIndex implements AutoCloseable {
     private volatile long lineage;
 
     /// The index is open already: whoever has it is about to close it.
-    public static final class InUseException extends IOException {
+    static final class InUseException extends IOException {
         private static final long serialVersionUID = 1;
 
         private InUseException(LockObtainFailedException cause) {
@@ -89,16 +89,8 @@ public final class TextIndex implements AutoCloseable {
         }
     }
 
-    /// Where in a message a text may be.
-    public enum Where {
-        /// Anywhere but in the message's own header.
-        BODY,
-        /// Anywhere.
-        TEXT;
-
-        List<String> fields() {
-            return this == BODY ? List.of(REST) : List.of(HEADER, REST);
-        }
+    static List<String> fields(Where where) {
+        return where == Where.BODY ? List.of(REST) : List.of(HEADER, REST);
     }
 
     private TextIndex(MMapDirectory directory, IndexWriter writer) throws IOException {
@@ -120,7 +112,7 @@ public final class TextIndex implements AutoCloseable {
     ///
     /// @throws InUseException if somebody else in this process has it open
     /// @throws IOException if it cannot be made either
-    public static TextIndex open(Path folder) throws IOException {
+    static TextIndex open(Path folder) throws IOException {
         try {
             return tryOpen(folder);
         } catch (LockObtainFailedException e) {
@@ -166,7 +158,7 @@ public final class TextIndex implements AutoCloseable {
     }
 
     /// Deletes an index that nobody has open; also what is left of one.
-    public static void delete(Path folder) throws IOException {
+    static void delete(Path folder) throws IOException {
         if (Files.notExists(folder)) {
             return;
         }
@@ -186,7 +178,7 @@ public final class TextIndex implements AutoCloseable {
     /// @param replaces whether one of that number may be there
     /// @param header words of its header
     /// @param rest words of everything else
-    public void add(long body, long mark, boolean replaces, Tokens header, Tokens rest) throws IOException {
+    void add(long body, long mark, boolean replaces, Tokens header, Tokens rest) throws IOException {
         if (header.tooMany() || rest.tooMany()) {
             addUnsure(body, mark, replaces);
             return;
@@ -198,7 +190,7 @@ public final class TextIndex implements AutoCloseable {
     }
 
     /// Adds a body of which nothing is known but that it is there: it has to be read whenever it is asked for.
-    public void addUnsure(long body, long mark, boolean replaces) throws IOException {
+    void addUnsure(long body, long mark, boolean replaces) throws IOException {
         Document document = document(body, mark);
         document.add(new StringField(UNSURE.field(), UNSURE.text(), Field.Store.NO));
         write(body, document, replaces);
@@ -225,29 +217,29 @@ public final class TextIndex implements AutoCloseable {
     }
 
     /// Removes bodies.
-    public void remove(Collection<Long> gone) throws IOException {
+    void remove(Collection<Long> gone) throws IOException {
         writer.deleteDocuments(gone.stream().map(body -> new Term(ID, id(body))).toArray(Term[]::new));
     }
 
     /// Lets what was written be found.
-    public void refresh() throws IOException {
+    void refresh() throws IOException {
         readers.maybeRefreshBlocking();
     }
 
     /// Brings everything to disk.
-    public void commit() throws IOException {
+    void commit() throws IOException {
         writer.setLiveCommitData(
                 new TreeMap<>(Map.of(FORMAT_KEY, FORMAT, LINEAGE_KEY, Long.toString(lineage))).entrySet());
         writer.commit();
     }
 
     /// The lineage of body numbers that all of it is known to be of; -1 for none yet.
-    public long lineage() {
+    long lineage() {
         return lineage;
     }
 
     /// All of it has been compared with the bodies of a lineage. Survives the process with the next commit.
-    public void lineage(long compared) {
+    void lineage(long compared) {
         lineage = compared;
     }
 
@@ -264,7 +256,7 @@ public final class TextIndex implements AutoCloseable {
     /// Reads all files through and compares checksums.
     ///
     /// @param between called after each larger piece
-    public void verify(Runnable between) throws IOException {
+    void verify(Runnable between) throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
             for (LeafReaderContext leaf : reader.leaves()) {
@@ -277,7 +269,7 @@ public final class TextIndex implements AutoCloseable {
     }
 
     /// How many bodies are in it.
-    public int size() throws IOException {
+    int size() throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
             return reader.numDocs();
@@ -290,7 +282,7 @@ public final class TextIndex implements AutoCloseable {
     ///
     /// @param after behind this number
     /// @param last up to this one
-    public SortedMap<Long, Long> marks(long after, long last) throws IOException {
+    SortedMap<Long, Long> marks(long after, long last) throws IOException {
         SortedMap<Long, Long> marks = new TreeMap<>();
         DirectoryReader reader = readers.acquire();
         try {
@@ -342,7 +334,7 @@ public final class TextIndex implements AutoCloseable {
     /// @param messages in how many it is looked for: a few are quicker read than all words gone through
     /// @param check called now and then; what it throws ends the search
     /// @return empty if it is quicker to read
-    public Optional<Matches> find(TextQuery query, Where where, long messages, Runnable check) throws IOException {
+    Optional<Matches> find(TextQuery query, Where where, long messages, Runnable check) throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
             WordWalk walk = new WordWalk(query, where, check);
@@ -362,7 +354,7 @@ public final class TextIndex implements AutoCloseable {
     }
 
     /// Whether a failure came of this index having been closed meanwhile.
-    public static boolean saysClosed(Exception failure) {
+    static boolean saysClosed(Exception failure) {
         return failure instanceof AlreadyClosedException;
     }
 }

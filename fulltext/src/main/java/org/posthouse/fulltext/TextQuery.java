@@ -7,7 +7,7 @@ import org.apache.lucene.util.BytesRef;
 
 /// A text to look for, as conditions that words of a message have to meet, all of them. Case has been folded away as it
 /// was in [Tokens].
-public final class TextQuery {
+final class TextQuery {
     /// How well the best fit.
     static final int LEVELS_FUZZY = 3;
 
@@ -94,7 +94,7 @@ public final class TextQuery {
     }
 
     /// What contains the text, letter for letter.
-    public static TextQuery exact(char[] text) {
+    static TextQuery exact(char[] text) {
         List<Word> words = new ArrayList<>();
         boolean decides = text.length > 0;
         for (int at = 0; at < text.length; ) {
@@ -132,7 +132,7 @@ public final class TextQuery {
     }
 
     /// What has all the words, or words like them.
-    public static TextQuery fuzzy(char[] text) {
+    static TextQuery fuzzy(char[] text) {
         List<Word> words = new ArrayList<>();
         for (int at = 0; at < text.length && words.size() < FUZZY_WORDS_MAX; ) {
             int end = end(text, at);
@@ -157,17 +157,17 @@ public final class TextQuery {
     }
 
     /// Whether there is anything to look for; if not, everything is a candidate.
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return words.isEmpty();
     }
 
     /// Whether what meets the conditions is found; else it is a candidate, in which the text has to be looked for.
-    public boolean decides() {
+    boolean decides() {
         return decides;
     }
 
     /// How relevant a message of these words is: 0 if it does not fit, 100 at most.
-    public int relevance(Tokens... all) {
+    int relevance(Tokens... all) {
         int worst = 0;
         BytesRef bytes = new BytesRef();
         for (Word word : words) {

@@ -14,7 +14,7 @@ import org.apache.lucene.util.BytesRefHash;
 ///
 /// Whoever adds characters has folded them before, so that what is the same to a search is the same here. A run may
 /// come in pieces.
-public final class Tokens {
+final class Tokens {
     static final int CHARS_MAX = 64;
     static final int STEP_CHARS = 32;
     static final int EXACT_CHARS = CHARS_MAX - STEP_CHARS + 1;
@@ -49,7 +49,7 @@ public final class Tokens {
     }
 
     /// The next characters of a text.
-    public void add(char[] chars, int from, int to) {
+    void add(char[] chars, int from, int to) {
         for (int at = from; at < to; at++) {
             if (isPart(chars[at])) {
                 if (length == CHARS_MAX) {
@@ -65,7 +65,7 @@ public final class Tokens {
     }
 
     /// The text ends here: what comes next stands in another one.
-    public void end() {
+    void end() {
         if (length > 0) {
             keep();
             length = 0;
@@ -110,12 +110,12 @@ public final class Tokens {
     }
 
     /// Whether there were more words than are kept, so that nothing can be said of them.
-    public boolean tooMany() {
+    boolean tooMany() {
         return tooMany;
     }
 
     /// For the next message.
-    public void clear() {
+    void clear() {
         words.clear();
         words.reinit();
         length = 0;

@@ -21,12 +21,12 @@ final class WordWalk {
     private static final int WORDS_BETWEEN_CHECKS = 4_096;
 
     private final TextQuery query;
-    private final TextIndex.Where where;
+    private final Where where;
     private final Runnable check;
     private PostingsEnum postings;
     private int untilCheck = WORDS_BETWEEN_CHECKS;
 
-    WordWalk(TextQuery query, TextIndex.Where where, Runnable check) {
+    WordWalk(TextQuery query, Where where, Runnable check) {
         this.query = query;
         this.where = where;
         this.check = check;
@@ -36,7 +36,7 @@ final class WordWalk {
     boolean worthIt(IndexReader reader, long messages) throws IOException {
         long words = 0;
         for (LeafReaderContext leaf : reader.leaves()) {
-            for (String field : where.fields()) {
+            for (String field : TextIndex.fields(where)) {
                 Terms terms = leaf.reader().terms(field);
                 words += terms == null ? 0 : terms.size();
             }
@@ -84,7 +84,7 @@ final class WordWalk {
         for (int level = 0; level < found.length; level++) {
             found[level] = new FixedBitSet(leaf.maxDoc());
         }
-        for (String field : where.fields()) {
+        for (String field : TextIndex.fields(where)) {
             Terms terms = leaf.terms(field);
             if (terms != null) {
                 add(word, terms.iterator(), found);

@@ -1,5 +1,5 @@
-/// An index of the words in messages, so that a search for text need not read them. It knows bodies by number and what
-/// it is told about them; where those come from and who asks is others' business.
+/// Search for text in stored mail, for IMAP and JMAP alike: by an index of words where that is certain, else by
+/// reading the message. What a client may ask, and how it is answered, is the protocols' business.
 ///
 /// **On disk**, in a folder for each virtual server: a Lucene index, which is the node's own and can be deleted at any
 /// time. A document is a body, however many mailboxes hold it: its number, a mark of its content, and its distinct
@@ -14,5 +14,6 @@
 ///   used, and made anew.
 /// - No thread that reads or writes here may be interrupted: Lucene's files would be closed under it.
 ///
-/// **To read first**: [Tokens], then [TextQuery] and [TextIndex].
+/// **To read first**: [SoughtText] (a search), [TextSearch] (which text a message has), [FullText] (keeps the index
+/// up); for the index itself [Tokens], [TextQuery] and [TextIndex].
 package org.posthouse.fulltext;

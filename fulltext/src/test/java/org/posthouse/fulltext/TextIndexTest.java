@@ -34,10 +34,10 @@ class TextIndexTest {
     }
 
     private static int found(TextIndex index, String text, long body) throws IOException {
-        return found(index, TextQuery.exact(text.toCharArray()), TextIndex.Where.TEXT, body);
+        return found(index, TextQuery.exact(text.toCharArray()), Where.TEXT, body);
     }
 
-    private static int found(TextIndex index, TextQuery query, TextIndex.Where where, long body) throws IOException {
+    private static int found(TextIndex index, TextQuery query, Where where, long body) throws IOException {
         return index.find(query, where, 1_000_000, TextIndexTest::unhurried)
                 .orElseThrow()
                 .relevance(body);
@@ -58,7 +58,7 @@ class TextIndexTest {
             assertThat(found(index, "uic", 9)).isZero();
             assertThat(found(index, "uic", 8)).isEqualTo(Matches.UNKNOWN);
             assertThat(found(index, "hell", 7)).isEqualTo(100);
-            assertThat(found(index, TextQuery.exact("hell".toCharArray()), TextIndex.Where.BODY, 7))
+            assertThat(found(index, TextQuery.exact("hell".toCharArray()), Where.BODY, 7))
                     .isZero();
             assertThat(found(index, "he lazy d", 9)).isEqualTo(100);
             assertThat(found(index, "x lazy d", 9)).isZero();
@@ -76,7 +76,7 @@ class TextIndexTest {
                     .entrySet()) {
                 TextQuery query = TextQuery.fuzzy(each.getKey().toCharArray());
                 assertThat(query.decides()).isTrue();
-                assertThat(found(index, query, TextIndex.Where.TEXT, 7))
+                assertThat(found(index, query, Where.TEXT, 7))
                         .as(each.getKey())
                         .isEqualTo(each.getValue())
                         .isEqualTo(query.relevance(tokens("subject: hello"), tokens("the quick brown fox")));
@@ -142,16 +142,14 @@ class TextIndexTest {
             index.add(1, 10, false, tokens(), many);
             index.refresh();
             TextQuery query = TextQuery.exact("77".toCharArray());
-            assertThat(index.find(query, TextIndex.Where.TEXT, 1, TextIndexTest::unhurried))
+            assertThat(index.find(query, Where.TEXT, 1, TextIndexTest::unhurried))
                     .isEmpty();
-            assertThat(index.find(query, TextIndex.Where.TEXT, 2, TextIndexTest::unhurried))
+            assertThat(index.find(query, Where.TEXT, 2, TextIndexTest::unhurried))
                     .isPresent();
             // One that is looked up costs nothing.
-            assertThat(index.find(
-                            TextQuery.exact("-77-".toCharArray()), TextIndex.Where.TEXT, 1, TextIndexTest::unhurried))
+            assertThat(index.find(TextQuery.exact("-77-".toCharArray()), Where.TEXT, 1, TextIndexTest::unhurried))
                     .isPresent();
-            assertThat(index.find(
-                            TextQuery.exact("--".toCharArray()), TextIndex.Where.TEXT, 9, TextIndexTest::unhurried))
+            assertThat(index.find(TextQuery.exact("--".toCharArray()), Where.TEXT, 9, TextIndexTest::unhurried))
                     .isEmpty();
         }
     }
@@ -167,7 +165,7 @@ class TextIndexTest {
         try (TextIndex index = TextIndex.open(folder)) {
             index.add(1, 10, false, tokens(), many);
             index.refresh();
-            assertThatThrownBy(() -> index.find(TextQuery.exact("7".toCharArray()), TextIndex.Where.TEXT, 1_000, () -> {
+            assertThatThrownBy(() -> index.find(TextQuery.exact("7".toCharArray()), Where.TEXT, 1_000, () -> {
                         throw new IllegalStateException("enough");
                     }))
                     .hasMessage("enough");

@@ -5,6 +5,7 @@ import org.posthouse.imap.ImapException.No;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimePart.Encoded;
 import org.posthouse.mail.TransferDecoder;
+import org.posthouse.mailstore.OpenMessage;
 
 /// A part without its transfer encoding (RFC 3516). It is decoded twice, once to count it and once to send it, so that
 /// it need not be in memory.
@@ -109,8 +110,13 @@ final class BinaryPart {
         out.text(nul[0] ? "~" : "")
                 .literal(
                         within == null
-                                ? message.decoded(start, end, encoding, first, seen[1])
-                                : message.decoded(
-                                        within.start(), within.end(), within.encoding(), start + first, seen[1]));
+                                ? Stretch.decoded(message, start, end, encoding, first, seen[1])
+                                : Stretch.decoded(
+                                        message,
+                                        within.start(),
+                                        within.end(),
+                                        within.encoding(),
+                                        start + first,
+                                        seen[1]));
     }
 }

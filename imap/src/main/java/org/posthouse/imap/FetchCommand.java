@@ -15,6 +15,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MailboxView;
 import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

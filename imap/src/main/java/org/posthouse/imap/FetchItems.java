@@ -8,6 +8,7 @@ import org.posthouse.imap.FetchPlan.Item;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MailDate;
 import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.OpenMessage;
 
 /// Writes the items of one message: from its row, from its summary where that has them, else from its body.
 ///

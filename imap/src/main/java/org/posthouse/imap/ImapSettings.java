@@ -2,6 +2,7 @@ package org.posthouse.imap;
 
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.posthouse.fulltext.FullText;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.session.ClientRules;

@@ -2,6 +2,7 @@ package org.posthouse.imap;
 
 import java.io.IOException;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.SummaryFormat;
 
 /// Lets each replica make in advance what FETCH, SEARCH, SORT and THREAD read in place of a message.

@@ -8,6 +8,7 @@ import org.posthouse.mail.ContentValue;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimePart.Encoded;
+import org.posthouse.mailstore.OpenMessage;
 
 /// Writes what FETCH says of a message's content: ENVELOPE, BODY, BODYSTRUCTURE and sections (RFC 3501 section
 /// 7.4.2).
@@ -180,9 +181,14 @@ final class MessageWriter {
             Encoded within = bytes.part() == null ? null : bytes.part().within();
             out.literal(
                     within == null
-                            ? message.stretch(bytes.from(), bytes.length())
-                            : message.decoded(
-                                    within.start(), within.end(), within.encoding(), bytes.from(), bytes.length()));
+                            ? Stretch.of(message, bytes.from(), bytes.length())
+                            : Stretch.decoded(
+                                    message,
+                                    within.start(),
+                                    within.end(),
+                                    within.encoding(),
+                                    bytes.from(),
+                                    bytes.length()));
         }
     }
 }

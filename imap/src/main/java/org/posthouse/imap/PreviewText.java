@@ -15,6 +15,7 @@ import org.posthouse.mail.ContentValue;
 import org.posthouse.mail.HtmlText;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.TransferDecoder;
+import org.posthouse.mailstore.OpenMessage;
 
 /// The first words that the sender of a message wrote (RFC 8970): of its first text in the order of its parts, plain
 /// text rather than HTML where it is sent as both; without what is quoted of other messages, unless there is nothing

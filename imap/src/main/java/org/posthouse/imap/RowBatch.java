@@ -5,6 +5,7 @@ import java.util.List;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 
 /// The rows of some messages of a mailbox, and the fields that summaries keep of their headers.

@@ -2,14 +2,18 @@ package org.posthouse.imap;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
-import org.posthouse.fulltext.TextIndex.Where;
+import org.posthouse.fulltext.Needle;
+import org.posthouse.fulltext.SoughtText;
+import org.posthouse.fulltext.Where;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MailDate;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.MailboxView;
 import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 
 /// One run over a mailbox, most often the selected one. What is cheap to know is looked at first; rows are read by
@@ -23,7 +27,7 @@ final class Search {
     private final SearchKey key;
     private final long nowSeconds = System.currentTimeMillis() / 1_000;
     private final Map<SequenceSet, UidSet> resolved = new HashMap<>();
-    private final IndexedText texts;
+    private final IdentityHashMap<Needle, SoughtText> texts = new IdentityHashMap<>();
     private final Map<Integer, Integer> relevances = new HashMap<>(); // by sequence number, where below 100
     private boolean byModSeq;
 
@@ -38,7 +42,6 @@ final class Search {
         this.selected = selected;
         this.view = session.store().view(selected.mailboxId());
         this.key = key;
-        this.texts = new IndexedText(session.settings().fullText(), selected.size(), session::checkTime);
         resolve(key);
     }
 
@@ -99,8 +102,8 @@ final class Search {
         }
     }
 
-    /// Sequence sets are resolved once. Numbers of messages that are not there match nothing, and are no mistake (RFC
-    /// 7377 section 2).
+    /// Sequence sets and texts are resolved once. Numbers of messages that are not there match nothing, and are no
+    /// mistake (RFC 7377 section 2).
     private void resolve(SearchKey key) {
         switch (key) {
             case SearchKey.And and -> and.keys().forEach(this::resolve);
@@ -112,6 +115,8 @@ final class Search {
             case SearchKey.Sequences sequences -> resolved.put(sequences.set(), selected.sought(sequences.set()));
             case SearchKey.Uids uids -> resolved.put(uids.set(), selected.sequences(uids.set(), true));
             case SearchKey.ModSeq _ -> byModSeq = true;
+            case SearchKey.Body body -> seek(body.text());
+            case SearchKey.Text text -> seek(text.text());
             case SearchKey.SystemFlag _,
                     SearchKey.Keyword _,
                     SearchKey.Recent _,
@@ -123,10 +128,12 @@ final class Search {
                     SearchKey.Sent _,
                     SearchKey.Header _,
                     SearchKey.Email _,
-                    SearchKey.InThread _,
-                    SearchKey.Body _,
-                    SearchKey.Text _ -> {}
+                    SearchKey.InThread _ -> {}
         }
+    }
+
+    private void seek(Needle text) {
+        texts.put(text, new SoughtText(text, session.settings().fullText(), selected.size(), session::checkTime));
     }
 
     private boolean matches(SearchKey key, Candidate message) throws IOException {
@@ -161,13 +168,11 @@ final class Search {
                 yield date.isPresent() && lies(sent.lies(), date.get().epochDay(), sent.epochDay());
             }
             case SearchKey.Header header ->
-                message.fits(TextSearch.inField(message.headers(header.field()), header.field(), header.text()));
+                message.fits(header.text().inField(message.headers(header.field()), header.field()));
             case SearchKey.Email email -> ObjectIds.email(message.row.bodyId()).equals(email.id());
             case SearchKey.InThread thread -> thread.id().equals(ObjectIds.thread(message.headers()));
-            case SearchKey.Body body ->
-                message.fits(texts.relevance(body.text(), Where.BODY, message.row.bodyId(), message::openAgain));
-            case SearchKey.Text text ->
-                message.fits(texts.relevance(text.text(), Where.TEXT, message.row.bodyId(), message::openAgain));
+            case SearchKey.Body body -> message.contains(body.text(), Where.BODY);
+            case SearchKey.Text text -> message.contains(text.text(), Where.TEXT);
         };
     }
 
@@ -235,6 +240,10 @@ final class Search {
                 open = new OpenMessage(session.store().bodies(), row.bodyId());
             }
             return open;
+        }
+
+        boolean contains(Needle text, Where where) throws IOException {
+            return fits(texts.get(text).relevance(where, row.bodyId(), this::openAgain));
         }
 
         /// Whether a text fits; all that do make it as relevant as the least of them.

@@ -1,6 +1,7 @@
 package org.posthouse.imap;
 
 import java.util.List;
+import org.posthouse.fulltext.Needle;
 
 /// What SEARCH looks for (RFC 3501 section 6.4.4), as a tree. Texts are in Unicode.
 sealed interface SearchKey {
@@ -51,7 +52,7 @@ sealed interface SearchKey {
     record Within(boolean younger, long seconds) implements SearchKey {}
 
     /// A header field contains the text; an empty one means that the field is there.
-    record Header(String field, TextSearch.Needle text) implements SearchKey {}
+    record Header(String field, Needle text) implements SearchKey {}
 
     /// EMAILID (RFC 8474 section 5.5).
     record Email(String id) implements SearchKey {}
@@ -59,10 +60,10 @@ sealed interface SearchKey {
     /// THREADID.
     record InThread(String id) implements SearchKey {}
 
-    record Body(TextSearch.Needle text) implements SearchKey {}
+    record Body(Needle text) implements SearchKey {}
 
     /// Header or body.
-    record Text(TextSearch.Needle text) implements SearchKey {}
+    record Text(Needle text) implements SearchKey {}
 
     /// What it costs to look: 0 the view, 1 the row, 2 the header, 3 the body.
     static int cost(SearchKey key) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import org.posthouse.fulltext.Needle;
 import org.posthouse.imap.ImapException.Bad;
 import org.posthouse.imap.ImapException.No;
 import org.posthouse.imap.SearchKey.Lies;
@@ -222,9 +223,9 @@ final class SearchParser {
         return in.number64();
     }
 
-    private TextSearch.Needle text() throws IOException {
+    private Needle text() throws IOException {
         in.expectSp();
-        return new TextSearch.Needle(Decoder.utf8(in.astring()), fuzzyDepth > 0);
+        return new Needle(Decoder.utf8(in.astring()), fuzzyDepth > 0);
     }
 
     private long day() throws IOException {

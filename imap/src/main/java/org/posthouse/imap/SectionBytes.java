@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
+import org.posthouse.mailstore.OpenMessage;
 
 /// The bytes that a section names: a stretch of the body, or chosen header fields in memory.
 ///

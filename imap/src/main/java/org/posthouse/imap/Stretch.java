@@ -5,10 +5,21 @@ import java.io.IOException;
 import java.util.function.LongFunction;
 import org.posthouse.mail.TransferDecoder;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.OpenMessage;
 
 /// Bytes of a body that go out as a literal without being in memory whole. Whoever has the same body can send the same
 /// bytes from any place on: bodies never change.
 sealed interface Stretch {
+
+    /// Some bytes of a message, to be sent while it is open.
+    static Stretch of(OpenMessage message, long from, long length) {
+        return new Raw(_ -> message.body(), message.bodyId(), from, length);
+    }
+
+    /// The same without their transfer encoding.
+    static Stretch decoded(OpenMessage message, long start, long end, String encoding, long first, long length) {
+        return new Decoded(_ -> message.body(), message.bodyId(), start, end, encoding, first, length);
+    }
 
     /// How many bytes.
     long length();

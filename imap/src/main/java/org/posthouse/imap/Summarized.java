@@ -13,6 +13,7 @@ import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 
 /// A message as its [Summary] tells of it, for other protocols that list messages. What the summary has no room for
@@ -104,11 +105,11 @@ public final class Summarized {
         return summary;
     }
 
-    interface Reading<T> {
+    private interface Reading<T> {
         T from(OpenMessage message) throws IOException;
     }
 
-    <T> T read(Reading<T> reading) throws IOException {
+    private <T> T read(Reading<T> reading) throws IOException {
         try (OpenMessage message = new OpenMessage(store.bodies(), bodyId)) {
             return reading.from(message);
         }

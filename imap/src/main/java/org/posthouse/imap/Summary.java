@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.posthouse.mail.Headers;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.Summaries;
 
 /// What is kept of a message so that a client's usual FETCH opens no body: ENVELOPE, BODY and BODYSTRUCTURE as they go

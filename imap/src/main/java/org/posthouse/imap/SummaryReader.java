@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

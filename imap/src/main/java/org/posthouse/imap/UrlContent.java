@@ -5,6 +5,7 @@ import org.posthouse.imap.ImapException.Bad;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.OpenMessage;
 
 /// The bytes that a URL names, open for reading. Close it.
 record UrlContent(OpenMessage message, SectionBytes bytes) implements AutoCloseable {

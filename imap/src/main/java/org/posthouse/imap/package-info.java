@@ -1,5 +1,5 @@
-/// The IMAP server (RFC 3501 and extensions; docs/standards.md lists them). No state on disk: mail is the store's, and
-/// the index of its words ([FullText]) can be made again.
+/// The IMAP server (RFC 3501 and extensions; docs/standards.md lists them). No state on disk: mail is the store's.
+/// [Search] evaluates the keys of a search, and leaves those for text to the module `fulltext`.
 ///
 /// Promises:
 /// - Nothing read from the store reaches a client unless this node still owned the virtual server after it was

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.posthouse.directory.ScramCredential;
+import org.posthouse.fulltext.FullText;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;

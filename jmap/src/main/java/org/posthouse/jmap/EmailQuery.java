@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.posthouse.imap.FullText;
+import org.posthouse.fulltext.FullText;
 
 /// `Email/query` (RFC 8621 section 4.4).
 final class EmailQuery extends MailMethod {

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.posthouse.imap.FullText;
+import org.posthouse.fulltext.FullText;
 
 /// `Email/queryChanges` (RFC 8621 section 4.5). No earlier result is needed: each email that changed is removed,
 /// and added again where it is now (RFC 8620 section 5.6 allows that).

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.posthouse.imap.FullText;
-import org.posthouse.imap.SoughtText;
+import org.posthouse.fulltext.FullText;
+import org.posthouse.fulltext.Needle;
+import org.posthouse.fulltext.SoughtText;
 import org.posthouse.imap.Summarized;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.MailStore;
@@ -180,10 +181,11 @@ final class EmailSelection {
         if (++terms > JmapLimits.FILTER_TERMS_MAX) {
             throw StandardQuery.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
         }
-        SoughtText sought = new SoughtText(term, texts, index.emails().size());
+        Needle needle = new Needle(term);
+        SoughtText sought = new SoughtText(needle, texts, index.emails().size(), () -> {});
         Reading<Boolean> inHeader = message -> {
             for (String field : fields) {
-                if (sought.inField(message.headers(field), field)) {
+                if (needle.inField(message.headers(field), field) > 0) {
                     return true;
                 }
             }
@@ -197,7 +199,7 @@ final class EmailSelection {
             Optional<Boolean> inBody = body ? sought.knownInBody(bodyId) : Optional.of(false);
             return inBody.orElse(false)
                     || (!fields.isEmpty() && read(email, inHeader, false))
-                    || (inBody.isEmpty() && read(email, sought::inBody, false));
+                    || (inBody.isEmpty() && read(email, _ -> sought.inBody(store.bodies(), bodyId), false));
         };
     }
 

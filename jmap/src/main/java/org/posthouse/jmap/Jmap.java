@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.posthouse.folders.PublicFolders;
-import org.posthouse.imap.FullText;
+import org.posthouse.fulltext.FullText;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;

@@ -28,7 +28,7 @@ import org.posthouse.directory.DirectoryService;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.Routes;
-import org.posthouse.imap.FullText;
+import org.posthouse.fulltext.FullText;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.LocalSending;
 import org.posthouse.jmap.Writing;

@@ -1,8 +1,7 @@
-package org.posthouse.imap;
+package org.posthouse.mailstore;
 
 import org.posthouse.mail.MimePart.Encoded;
 import org.posthouse.mail.TransferDecoder;
-import org.posthouse.mailstore.MailStore;
 
 /// The decoded bytes of an encoded message in a body, read from any place on: forward as they come, backward from the
 /// beginning again.

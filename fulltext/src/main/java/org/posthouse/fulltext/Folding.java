@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import org.posthouse.mail.UnicodeCasemap;
 

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.fulltext.TextIndex.Where;
-import org.posthouse.imap.TextSearch.Needle;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -17,6 +15,7 @@ import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
@@ -82,7 +81,7 @@ final class IndexedStore implements AutoCloseable {
     /// As a search does with an index. A mailbox so large that the index is always asked.
     int search(Optional<FullText> index, Needle needle, Where where, long body) throws IOException {
         try (OpenMessage message = new OpenMessage(store.bodies(), body)) {
-            return new IndexedText(index, 1_000_000, () -> {}).relevance(needle, where, body, () -> message);
+            return new SoughtText(needle, index, 1_000_000, () -> {}).relevance(where, body, () -> message);
         }
     }
 

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.mailstore;
 
 import java.io.IOException;
 import java.util.ArrayList;

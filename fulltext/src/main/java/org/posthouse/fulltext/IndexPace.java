@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

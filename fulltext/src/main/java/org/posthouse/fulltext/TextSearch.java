@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -6,15 +6,13 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
-import org.posthouse.fulltext.TextIndex.Where;
-import org.posthouse.fulltext.TextQuery;
-import org.posthouse.fulltext.Tokens;
 import org.posthouse.mail.Charsets;
 import org.posthouse.mail.FieldText;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.HtmlText;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.TransferDecoder;
+import org.posthouse.mailstore.OpenMessage;
 
 /// Looks for text in a message: headers with their encoded words decoded, text parts with their transfer encoding
 /// and charset undone, both folded by `i;unicode-casemap` (I18NLEVEL=1, RFC 5255 section 4.3). What makes an index of
@@ -33,61 +31,6 @@ final class TextSearch {
 
         /// The text ends here.
         void end();
-    }
-
-    /// What is looked for.
-    static final class Needle {
-        private final char[] folded;
-        private final int[] back; // for each length met: how much of it is met still where the next character differs
-        private final boolean fuzzy;
-        private final TextQuery query;
-
-        /// @param fuzzy whether messages with words like those in the text are meant (RFC 6203)
-        Needle(String text, boolean fuzzy) {
-            this.folded = Folding.of(text);
-            this.back = back(folded);
-            TextQuery resembling = TextQuery.fuzzy(folded);
-            this.fuzzy = fuzzy && !resembling.isEmpty();
-            this.query = this.fuzzy ? resembling : TextQuery.exact(folded);
-        }
-
-        Needle(String text) {
-            this(text, false);
-        }
-
-        private static int[] back(char[] text) {
-            int[] back = new int[text.length];
-            int met = 0;
-            for (int at = 1; at < text.length; at++) {
-                while (met > 0 && text[met] != text[at]) {
-                    met = back[met - 1];
-                }
-                met += text[met] == text[at] ? 1 : 0;
-                back[at] = met;
-            }
-            return back;
-        }
-
-        boolean isEmpty() {
-            return folded.length == 0;
-        }
-
-        /// What an index is asked.
-        TextQuery query() {
-            return query;
-        }
-
-        /// How relevant a text is: 0 if it does not contain what is looked for, 100 if it does.
-        int in(String text) {
-            if (fuzzy) {
-                Words words = new Words();
-                walk(text, words);
-                return query.relevance(words.tokens);
-            }
-            Finder finder = new Finder(this);
-            walk(text, finder);
-            return finder.relevance();
-        }
     }
 
     /// Looks for the characters of a needle in what comes by, each of which is looked at once (Knuth, Morris, Pratt): a
@@ -145,17 +88,16 @@ final class TextSearch {
         }
     }
 
-    /// How relevant the header fields of this name are: 0 if none contains the text.
-    static int inField(Headers headers, String name, Needle needle) {
-        int best = 0;
-        for (int field = 0; field < headers.size() && best < 100; field++) {
-            if (headers.named(field, name)) {
-                best = needle.isEmpty()
-                        ? 100
-                        : Math.max(best, needle.in(FieldText.readable(name, headers.value(field))));
-            }
+    /// How relevant a text is: 0 if it does not contain what is looked for, 100 if it does.
+    static int in(String text, Needle needle) {
+        if (needle.fuzzy) {
+            Words words = new Words();
+            walk(text, words);
+            return needle.query().relevance(words.tokens);
         }
-        return best;
+        Finder finder = new Finder(needle);
+        walk(text, finder);
+        return finder.relevance();
     }
 
     /// How relevant a message is: 0 if the text is not there.
@@ -163,7 +105,7 @@ final class TextSearch {
         if (needle.fuzzy) {
             Words words = new Words();
             boolean _ = (where == Where.BODY || walkHeaders(message.headers(), words)) && walkBody(message, words);
-            return needle.query.relevance(words.tokens);
+            return needle.query().relevance(words.tokens);
         }
         Finder finder = new Finder(needle);
         boolean _ = !finder.found

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.mailstore;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -8,13 +8,11 @@ import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimePart.Encoded;
 import org.posthouse.mail.MimeScanner;
-import org.posthouse.mailstore.Bodies;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.wire.Computing;
 
 /// One message being looked at: its body is opened when first needed, its header and its structure are read at
 /// most once. Close it.
-final class OpenMessage implements AutoCloseable {
+public final class OpenMessage implements AutoCloseable {
     private static final int FIRST_READ_BYTES = 8 << 10;
     private static final int SCAN_BYTES = 64 << 10;
 
@@ -33,35 +31,30 @@ final class OpenMessage implements AutoCloseable {
     private Encoded decodedFrom;
     private DecodedBytes decoded;
 
-    OpenMessage(Bodies bodies, long bodyId) {
+    public OpenMessage(Bodies bodies, long bodyId) {
         this(bodies::open, bodyId);
     }
 
     /// @param bodies as [Bodies#opener]
-    OpenMessage(LongFunction<MailStore.Body> bodies, long bodyId) {
+    public OpenMessage(LongFunction<MailStore.Body> bodies, long bodyId) {
         this.bodies = bodies;
         this.bodyId = bodyId;
     }
 
-    MailStore.Body body() {
+    public long bodyId() {
+        return bodyId;
+    }
+
+    /// Opened at the first call, and closed with this.
+    public MailStore.Body body() {
         if (body == null) {
             body = bodies.apply(bodyId);
         }
         return body;
     }
 
-    /// Some bytes, to be sent while the message is open.
-    Stretch stretch(long from, long length) {
-        return new Stretch.Raw(_ -> body(), bodyId, from, length);
-    }
-
-    /// The same without their transfer encoding.
-    Stretch decoded(long start, long end, String encoding, long first, long length) {
-        return new Stretch.Decoded(_ -> body(), bodyId, start, end, encoding, first, length);
-    }
-
     /// The message's own header fields.
-    Headers headers() throws IOException {
+    public Headers headers() throws IOException {
         if (headers == null) {
             headerEnd();
             headers = headers == null ? Headers.of(headerBlock) : headers; // the structure may have brought them
@@ -71,7 +64,7 @@ final class OpenMessage implements AutoCloseable {
     }
 
     /// Where the header ends, its empty line included.
-    long headerEnd() throws IOException {
+    public long headerEnd() throws IOException {
         if (headerEnd < 0) {
             readHeader();
         }
@@ -79,7 +72,7 @@ final class OpenMessage implements AutoCloseable {
     }
 
     /// The whole structure.
-    MimePart structure() throws IOException {
+    public MimePart structure() throws IOException {
         if (structure == null) {
             structure = compute(this::scan);
             headers = structure.headers();
@@ -101,7 +94,7 @@ final class OpenMessage implements AutoCloseable {
     }
 
     /// Does what takes the longer the larger the message is.
-    <T> T compute(Computing.Work<T> work) throws IOException {
+    public <T> T compute(Computing.Work<T> work) throws IOException {
         return body().length() <= AT_ONCE_BYTES_MAX ? work.run() : Computing.MAIL.run(READ_WITHIN, work);
     }
 
@@ -109,7 +102,7 @@ final class OpenMessage implements AutoCloseable {
     ///
     /// @param at offset, counted as those of the part
     /// @return how many were read, 0 or less if there are none
-    int read(MimePart part, long at, byte[] into, int from, int length) {
+    public int read(MimePart part, long at, byte[] into, int from, int length) {
         Encoded within = part.within();
         if (within == null) {
             return body().read(at, into, from, length);
@@ -122,7 +115,7 @@ final class OpenMessage implements AutoCloseable {
     }
 
     /// Some bytes in memory.
-    byte[] bytes(long from, int count) throws IOException {
+    public byte[] bytes(long from, int count) throws IOException {
         byte[] bytes = new byte[count];
         int at = 0;
         while (at < count) {

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import org.posthouse.fulltext.Matches;
-import org.posthouse.fulltext.TextIndex;
-import org.posthouse.fulltext.TextIndex.Where;
-import org.posthouse.fulltext.TextQuery;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
@@ -144,9 +140,9 @@ public final class FullText implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            return now.index.find(query, where, messages, check);
-        } catch (ImapException e) {
-            throw e; // of the check
+            return now.index.find(query, where, messages, () -> Stopped.by(check));
+        } catch (Stopped e) {
+            throw e.reason;
         } catch (IOException | RuntimeException e) {
             if (!TextIndex.saysClosed(e)) {
                 damaged(e);
@@ -155,6 +151,24 @@ public final class FullText implements AutoCloseable {
             damaged(e);
         }
         return Optional.empty();
+    }
+
+    /// Carries what a search's check has thrown, so that it is not taken for damage.
+    private static final class Stopped extends RuntimeException {
+        private final RuntimeException reason;
+
+        private Stopped(RuntimeException reason) {
+            super(null, null, false, false);
+            this.reason = reason;
+        }
+
+        static void by(Runnable check) {
+            try {
+                check.run();
+            } catch (RuntimeException e) {
+                throw new Stopped(e);
+            }
+        }
     }
 
     private void damaged(Throwable failure) {

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
-import org.posthouse.fulltext.TextIndex;
-import org.posthouse.fulltext.Tokens;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.KeptBody;
+import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

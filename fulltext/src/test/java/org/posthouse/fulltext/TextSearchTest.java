@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,8 +20,6 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
-import org.posthouse.fulltext.TextIndex.Where;
-import org.posthouse.imap.TextSearch.Needle;
 
 /// Random messages and texts: a search with an index finds exactly what reading the message finds, and reading finds
 /// what stands in it.

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,10 +16,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.fulltext.Matches;
-import org.posthouse.fulltext.TextIndex;
-import org.posthouse.fulltext.TextIndex.Where;
-import org.posthouse.imap.TextSearch.Needle;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.MailStore;
 import org.slf4j.LoggerFactory;

@@ -1,4 +1,4 @@
-package org.posthouse.imap;
+package org.posthouse.fulltext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,12 +13,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.fulltext.Matches;
-import org.posthouse.fulltext.TextIndex;
-import org.posthouse.fulltext.TextIndex.Where;
-import org.posthouse.fulltext.TextQuery;
-import org.posthouse.fulltext.Tokens;
-import org.posthouse.imap.TextSearch.Needle;
 
 /// The index beside its store: whatever happens to it, a search finds what reading finds.
 class FullTextTest {
@@ -222,9 +216,10 @@ class FullTextTest {
             IndexedStore.awaitCaughtUp(index);
             TextQuery query = new Needle("7").query();
             assertThatThrownBy(() -> index.find(query, Where.TEXT, 1_000_000, () -> {
-                        throw new ImapException.No("LIMIT", "enough");
+                        throw new IllegalStateException("enough");
                     }))
-                    .hasMessageContaining("enough");
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessage("enough");
             assertThat(known(index, "uick", 1)).isEqualTo(100);
         }
     }

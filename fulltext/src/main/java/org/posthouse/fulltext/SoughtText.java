@@ -1,0 +1,70 @@
+package org.posthouse.fulltext;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.OpenMessage;
+
+/// Says which of many messages contain a text: by the index where that is certain, else by reading them. For one
+/// search on one thread: the index is asked once, when it is first needed.
+public final class SoughtText {
+    /// A message that may have to be read.
+    @FunctionalInterface
+    public interface ToRead {
+        /// What it throws ends the search. Whoever opens it closes it.
+        OpenMessage open() throws IOException;
+    }
+
+    private final Needle needle;
+    private final Optional<FullText> index;
+    private final int messages;
+    private final Runnable check;
+    private final Map<Where, Optional<Matches>> asked = new EnumMap<>(Where.class);
+
+    /// @param messages in how many it is looked for
+    /// @param check called now and then while the index is asked; what it throws ends the search
+    public SoughtText(Needle needle, Optional<FullText> index, int messages, Runnable check) {
+        this.needle = needle;
+        this.index = index;
+        this.messages = messages;
+        this.check = check;
+    }
+
+    /// How relevant a message is, up to 100: 0 if it does not contain the text.
+    ///
+    /// @param message opened only if it has to be read
+    public int relevance(Where where, long bodyId, ToRead message) throws IOException {
+        int known = known(where, bodyId);
+        return certain(known) ? known : TextSearch.in(message.open(), where, needle);
+    }
+
+    /// False if the index knows that it is nowhere in a message, so that its header need not be looked at.
+    public boolean mayBeIn(long bodyId) {
+        return known(Where.TEXT, bodyId) != 0;
+    }
+
+    /// Whether it is behind a message's header; empty if only [#inBody] can tell.
+    public Optional<Boolean> knownInBody(long bodyId) {
+        int known = known(Where.BODY, bodyId);
+        return certain(known) ? Optional.of(known > 0) : Optional.empty();
+    }
+
+    /// Reads a message to tell.
+    public boolean inBody(Bodies bodies, long bodyId) throws IOException {
+        try (OpenMessage message = new OpenMessage(bodies, bodyId)) {
+            return message.compute(() -> TextSearch.in(message, Where.BODY, needle)) > 0;
+        }
+    }
+
+    private boolean certain(int known) {
+        return known == 0 || (known > 0 && needle.query().decides());
+    }
+
+    private int known(Where where, long bodyId) {
+        Optional<Matches> found = asked.computeIfAbsent(
+                where, each -> index.flatMap(some -> some.find(needle.query(), each, messages, check)));
+        return found.isPresent() ? found.get().relevance(bodyId) : Matches.UNKNOWN;
+    }
+}
