@@ -19,6 +19,9 @@ final class ServerBackup {
     /// A body that is forgotten is stored once more.
     private static final int KNOWN_BODIES_MAX = 50_000;
 
+    /// The news server makes these memos anew from the articles.
+    private static final String OVERVIEW = "news-overview";
+
     private final BackupRun run;
     private final String group;
     private final StoreSnapshot store;
@@ -155,6 +158,9 @@ final class ServerBackup {
                 .collect(Collectors.toMap(Point.Memos::page, Point.Memos::texts));
         List<Point.Memos> all = new ArrayList<>();
         for (StoreSnapshot.MemoPage page : store.memoPages()) {
+            if (page.table().equals(OVERVIEW)) {
+                continue;
+            }
             all.add(new Point.Memos(
                     page,
                     run.use(

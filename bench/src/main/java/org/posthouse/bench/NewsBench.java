@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.Inn;
 import org.posthouse.testkit.NntpClient;
 import org.posthouse.testkit.RunningSample;
@@ -87,14 +88,21 @@ final class NewsBench implements Callable<Integer> {
                 RunningSample cluster =
                         RunningSample.start(Files.createTempDirectory(parent, "posthouse-bench"), layout)) {
             Map<MeasuredServer, InetSocketAddress> ports = new LinkedHashMap<>();
-            ports.put(filled(cluster), cluster.news(1));
+            MeasuredServer ours = filled(cluster);
+            ports.put(ours, cluster.news(1));
+            first(ours, ports.get(ours), "as soon as it is filled", out);
             if (inn != null) {
-                ports.put(filled(inn), inn.readers());
-            }
-            for (var each : ports.entrySet()) {
-                first(each.getKey(), each.getValue(), out);
+                MeasuredServer theirs = filled(inn);
+                ports.put(theirs, inn.readers());
+                first(theirs, inn.readers(), "as soon as it is filled", out);
             }
             new Match(List.copyOf(ports.keySet()), Duration.ofSeconds(seconds), rounds, out).run(workloads(ports));
+            cluster.stopNode("n1");
+            cluster.startNode("n1");
+            cluster.await("the node serves again", LIMIT, ClusterStatus::online);
+            for (var each : ports.entrySet()) { // INN starts a process for each reader anyway
+                first(each.getKey(), each.getValue(), "in a new process", out);
+            }
             return 0;
         }
     }
@@ -159,8 +167,9 @@ final class NewsBench implements Callable<Integer> {
                 : List.of("AUTHINFO USER " + USER, "AUTHINFO PASS " + target.password());
     }
 
-    /// Posthouse makes its overview when it is first asked, which the warm-up would hide.
-    private void first(MeasuredServer target, InetSocketAddress port, PrintWriter out) throws IOException {
+    /// What the warm-up would hide. INN writes an article's overview before it acknowledges the article. Posthouse does
+    /// that later in the background, and a reader who is faster has it made from the articles.
+    private void first(MeasuredServer target, InetSocketAddress port, String when, PrintWriter out) throws IOException {
         try (RawLines client = new RawLines()) {
             client.login(port, opening(target));
             long begun = System.nanoTime();
@@ -170,7 +179,7 @@ final class NewsBench implements Callable<Integer> {
             if (!group.startsWith("211 " + articles + " 1 " + articles + " ")) {
                 throw new IOException(target.name() + " has not all articles: " + group);
             }
-            out.printf("  the first GROUP and OVER of %s: %,d ms, %,d bytes%n", target.name(), millis, bytes);
+            out.printf("  the first GROUP and OVER of %s %s: %,d ms, %,d bytes%n", target.name(), when, millis, bytes);
         }
     }
 

@@ -166,6 +166,12 @@ final class Article implements AutoCloseable {
             }
         }
         text.append(xref.isEmpty() ? "" : XREF + ": " + xref + "\r\n");
+        // What follows a CR alone must not become a field of its own.
+        for (int at = text.indexOf("\r"); at >= 0; at = text.indexOf("\r", at + 1)) {
+            if (text.charAt(at + 1) != '\n') {
+                text.setCharAt(at, ' ');
+            }
+        }
         return Headers.of(Octets.bytes(text.toString()));
     }
 

@@ -41,7 +41,7 @@ enum ArticleCommand {
         MessageRow row = articles.row(named ? number : session.selection().current())
                 .orElseThrow(() -> named ? new NewsRefusal(423, "No article has that number") : Selection.noCurrent());
         try (Article article = articles.open(row)) {
-            session.selection().select(articles.group(), row.uid());
+            session.selection().select(articles.id(), row.uid());
             reply(session.out(), row.uid(), article);
         }
     }
@@ -75,7 +75,7 @@ enum ArticleCommand {
         Newsgroup group = new Newsgroups(session).byId(Long.parseLong(place[0])).orElseThrow(Articles::unknownId);
         MessageRow row =
                 session.store().message(group.id(), Long.parseLong(place[1])).orElseThrow(Articles::unknownId);
-        try (Article article = new Articles(session, group).open(row)) {
+        try (Article article = Articles.of(session, group).open(row)) {
             body(session.out(), article, Long.parseLong(place[2]));
         }
     }

@@ -8,7 +8,7 @@ import org.posthouse.nntp.NewsArguments.Range;
 /// The articles for which a reply has a line each, taken in slices. The place is the last number that the client has.
 ///
 /// @param messageId by which the client named the one article; null if it did not
-record ArticleRange(Articles articles, MailboxView view, Range range, String messageId) {
+record ArticleRange(NewsSession session, Articles articles, MailboxView view, Range range, String messageId) {
     /// No slice has numbers on both sides of a multiple of this.
     static final int SLICE_NUMBERS = 256;
 
@@ -16,6 +16,21 @@ record ArticleRange(Articles articles, MailboxView view, Range range, String mes
     ///
     /// @param to behind the last
     record Slice(MailboxView view, int from, int to) {
+        /// The longest one that begins at a position, and does not reach `end`.
+        static Slice at(MailboxView view, int from, int end) {
+            long next = (view.uid(from) / SLICE_NUMBERS + 1) * SLICE_NUMBERS;
+            return new Slice(view, from, Math.min(end, ArticleRange.from(view, next)));
+        }
+
+        /// The same for all that lie between the same multiples of [#SLICE_NUMBERS].
+        long number() {
+            return first() / SLICE_NUMBERS;
+        }
+
+        int size() {
+            return to - from;
+        }
+
         long first() {
             return view.uid(from);
         }
@@ -34,8 +49,8 @@ record ArticleRange(Articles articles, MailboxView view, Range range, String mes
         void write(Slice slice) throws IOException;
     }
 
-    static ArticleRange of(Articles articles, Range range) {
-        return new ArticleRange(articles, articles.store().view(articles.group().id()), range, null);
+    static ArticleRange of(NewsSession session, Articles articles, Range range) {
+        return new ArticleRange(session, articles, articles.store().view(articles.id()), range, null);
     }
 
     /// Reads a message-id, a range, or nothing for the current article.
@@ -43,16 +58,16 @@ record ArticleRange(Articles articles, MailboxView view, Range range, String mes
         if (in.atMessageId()) {
             String id = in.messageId();
             Articles.Found found = Articles.find(session, id);
-            ArticleRange one = of(found.in(), new Range(found.number(), found.number()));
-            return new ArticleRange(one.articles, one.view, one.range, id);
+            ArticleRange one = of(session, found.in(), new Range(found.number(), found.number()));
+            return new ArticleRange(session, one.articles, one.view, one.range, id);
         }
         if (in.more()) {
             Range range = in.range();
-            return of(Articles.selected(session), range);
+            return of(session, Articles.selected(session), range);
         }
         Articles articles = Articles.selected(session);
         long current = session.selection().current();
-        ArticleRange one = of(articles, new Range(current, current));
+        ArticleRange one = of(session, articles, new Range(current, current));
         if (one.isEmpty()) {
             throw Selection.noCurrent();
         }
@@ -72,14 +87,19 @@ record ArticleRange(Articles articles, MailboxView view, Range range, String mes
 
     /// For the commands of RFC 3977. Their older forms reply with no lines, since old readers take 423 for an error.
     void requireSome() {
-        if (isEmpty() && !articles.session().out().begun()) {
+        if (isEmpty() && !session.out().begun()) {
             throw new NewsRefusal(423, "No articles in that range");
         }
     }
 
+    /// One that has the lines of a slice.
+    Overview overview(Slice slice) throws IOException {
+        return session.server().overviews().of(session.server().serial(), articles, slice);
+    }
+
     /// The whole reply, or what the client lacks of it.
     void reply(String status, Lines lines) throws IOException {
-        NewsReplies out = articles.session().out();
+        NewsReplies out = session.out();
         long after = out.begun() ? Long.parseLong(out.place()) : 0;
         out.begin(status);
         write(after, "", lines);
@@ -93,14 +113,13 @@ record ArticleRange(Articles articles, MailboxView view, Range range, String mes
         int end = from(view, Math.min(range.last(), Range.NUMBER_MAX) + 1);
         int at = from(view, Math.max(range.first(), after + 1));
         while (at < end) {
-            long nextSlice = (view.uid(at) / SLICE_NUMBERS + 1) * SLICE_NUMBERS;
-            Slice slice = new Slice(view, at, Math.min(end, from(view, nextSlice)));
+            Slice slice = Slice.at(view, at, end);
             lines.write(slice);
             at = slice.to;
             if (messageId == null) { // another owner might find another copy
-                articles.session().out().reached(() -> prefix + slice.last());
+                session.out().reached(() -> prefix + slice.last());
             }
-            if (articles.session().duplex().gone()) {
+            if (session.duplex().gone()) {
                 throw new IOException("the client is gone");
             }
         }

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /// Writes text as the lines of a multi-line block (RFC 3977 section 3.1.1): each ends with CR LF, and one that begins
-/// with a dot gets another. LF alone, which IMAP may have stored, ends a line too.
+/// with a dot gets another. A block has no other CR or LF, and no NUL, but mail may: there either of the first two
+/// ends a line too, and NUL becomes a blank.
 final class DotWriter {
     private final OutputStream out;
     private byte last;
@@ -22,20 +23,37 @@ final class DotWriter {
         byte before = last;
         for (int at = from; at < to; at++) {
             byte octet = text[at];
-            if (octet == '\n') {
+            if (before == '\r' && octet != '\n') {
+                copied = insert(text, copied, at, '\n');
+                bytes++;
                 lines++;
+                before = '\n';
             }
-            if (octet == '\n' ? before != '\r' : (octet == '.' && before == '\n')) {
-                out.write(text, copied, at - copied);
-                out.write(octet == '.' ? '.' : '\r');
-                bytes += octet == '.' ? 0 : 1;
-                copied = at;
+            if (octet == '\n') {
+                if (before != '\r') {
+                    copied = insert(text, copied, at, '\r');
+                    bytes++;
+                }
+                lines++;
+            } else if (octet == '.' && before == '\n') {
+                copied = insert(text, copied, at, '.');
+            } else if (octet == 0) {
+                copied = insert(text, copied, at, ' ') + 1;
             }
             before = octet;
         }
         out.write(text, copied, to - copied);
         bytes += to - from;
         last = before;
+    }
+
+    /// Writes some of a text, and an octet behind it.
+    ///
+    /// @return `to`
+    private int insert(byte[] text, int from, int to, char octet) throws IOException {
+        out.write(text, from, to - from);
+        out.write(octet);
+        return to;
     }
 
     /// Ends the last line, if the text has not.

@@ -68,7 +68,7 @@ final class HdrCommand {
         int field = Overview.field(name);
         wanted.reply(status, slice -> {
             if (field >= 0) {
-                articles.session().server().overviews().of(articles, slice).values(slice, field, lines);
+                wanted.overview(slice).values(slice, field, lines);
             } else {
                 articles.read(
                         slice.numbers(), article -> lines.take(article.row().uid(), Overview.value(article, name)));

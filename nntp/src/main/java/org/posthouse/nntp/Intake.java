@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ public final class Intake {
     private final Injection injection;
     private final Transit transit;
     private final Feeds feeds;
+    private final Supplier<OverviewMemos> overviews; // a new one for each thread
     private CountDownLatch ended = new CountDownLatch(0);
 
     /// @param pathName this server's name in Path
@@ -40,6 +42,7 @@ public final class Intake {
         injection = new Injection(store, settings, site, filing, control, clock);
         transit = new Transit(store, settings, filing, control, clock);
         feeds = new Feeds(store, settings.pathName, site, clock);
+        overviews = () -> new OverviewMemos(store, settings.pathName, history, clock);
     }
 
     ArticleHistory history() {
@@ -87,12 +90,20 @@ public final class Intake {
         return feeds.status();
     }
 
-    /// Begins to feed the peers and to look after the history. Returns at once.
+    /// Begins to feed the peers and to look after the history and the overview. Returns at once.
     public synchronized void begin() {
         end();
         CountDownLatch own = new CountDownLatch(1);
         ended = own;
-        Thread.ofVirtual().name("news " + settings.pathName).start(() -> run(own));
+        Thread.ofVirtual().name("news " + settings.pathName).start(() -> {
+            repeat(own, "history", () -> tend(own));
+            history.forget();
+        });
+        Thread.ofVirtual().name("overview " + settings.pathName).start(() -> {
+            try (OverviewMemos overview = overviews.get()) {
+                repeat(own, "overview", () -> overview.tend(() -> own.getCount() > 0));
+            }
+        });
     }
 
     /// Returns at once.
@@ -101,18 +112,18 @@ public final class Intake {
         feeds.end();
     }
 
-    private void run(CountDownLatch own) {
+    private void repeat(CountDownLatch own, String what, Runnable round) {
         String last = "";
         try {
             do {
                 try {
-                    tend(own);
+                    round.run();
                     last = "";
                 } catch (RuntimeException e) {
                     boolean owner =
                             !(e instanceof StoreException failure && failure.kind() == StoreException.Kind.NOT_OPEN);
                     if (owner && !e.toString().equals(last)) {
-                        LOG.warn("The news history of {} cannot be kept now", settings.pathName, e);
+                        LOG.warn("The news {} of {} cannot be kept now", what, settings.pathName, e);
                     }
                     last = e.toString();
                 }
@@ -120,7 +131,6 @@ public final class Intake {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
         }
-        history.forget();
     }
 
     private void tend(CountDownLatch own) {

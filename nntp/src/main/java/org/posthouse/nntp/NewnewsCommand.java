@@ -22,12 +22,10 @@ final class NewnewsCommand {
         for (Newsgroup group : new Newsgroups(session).listed(names)) {
             int order = group.name().compareTo(place[0]);
             if (order >= 0) {
-                Articles articles = new Articles(session, group);
-                ArticleRange.of(articles, since(session.store(), group.id(), since))
-                        .write(order == 0 ? Long.parseLong(place[1]) : 0, group.name() + " ", slice -> session.server()
-                                .overviews()
-                                .of(articles, slice)
-                                .values(slice, MESSAGE_ID, (_, id) -> out.line(id)));
+                ArticleRange fresh =
+                        ArticleRange.of(session, Articles.of(session, group), since(session.store(), group.id(), since));
+                fresh.write(order == 0 ? Long.parseLong(place[1]) : 0, group.name() + " ", slice -> fresh.overview(slice)
+                        .values(slice, MESSAGE_ID, (_, id) -> out.line(id)));
             }
         }
         out.end();

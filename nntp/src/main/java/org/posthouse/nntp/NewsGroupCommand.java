@@ -23,7 +23,7 @@ final class NewsGroupCommand {
         Newsgroup group = name.isEmpty() || session.out().begun()
                 ? session.selection().group(session)
                 : new Newsgroups(session).named(name);
-        ArticleRange all = ArticleRange.of(new Articles(session, group), range);
+        ArticleRange all = ArticleRange.of(session, Articles.of(session, group), range);
         all.reply(select(session, group, WaterMarks.of(all.view())), slice -> {
             for (int at = slice.from(); at < slice.to(); at++) {
                 session.out().number(slice.view().uid(at)).endLine();
@@ -32,7 +32,7 @@ final class NewsGroupCommand {
     }
 
     private static String select(NewsSession session, Newsgroup group, WaterMarks marks) {
-        session.selection().select(group, marks.count() == 0 ? 0 : marks.low());
+        session.selection().select(group.id(), marks.count() == 0 ? 0 : marks.low());
         return "211 " + marks.count() + " " + marks.low() + " " + marks.high() + " " + group.name();
     }
 }

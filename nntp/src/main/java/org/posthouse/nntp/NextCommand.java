@@ -20,16 +20,16 @@ final class NextCommand {
     private static void move(NewsSession session, boolean forward) {
         Articles articles = Articles.selected(session);
         long current = session.selection().current();
-        MailboxView view = session.store().view(articles.group().id());
+        MailboxView view = session.store().view(articles.id());
         int at = forward ? ArticleRange.from(view, current + 1) : ArticleRange.from(view, current) - 1;
         if (at < 0 || at == view.size()) {
             throw forward ? new NewsRefusal(421, "No next article") : new NewsRefusal(422, "No previous article");
         }
         MessageRow row =
-                session.store().message(articles.group().id(), view.uid(at)).orElseThrow(Selection::noCurrent);
+                session.store().message(articles.id(), view.uid(at)).orElseThrow(Selection::noCurrent);
         try (Article article = articles.open(row)) {
             session.out().line("223 " + row.uid() + " " + article.messageId());
         }
-        session.selection().select(articles.group(), row.uid());
+        session.selection().select(articles.id(), row.uid());
     }
 }

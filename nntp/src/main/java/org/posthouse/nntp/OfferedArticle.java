@@ -79,8 +79,7 @@ record OfferedArticle(
                     text.append(Octets.of(shown.block(), shown.start(i), shown.end(i)));
                 }
             }
-            // The peer may take a CR alone for the end of a line, and what follows for a field.
-            out.write(Octets.bytes(text.toString().replaceAll("\r(?!\n)", " ") + "\r\n"));
+            out.write(Octets.bytes(text + "\r\n"));
             article.writeBody(out, 0, _ -> {});
         }
     }

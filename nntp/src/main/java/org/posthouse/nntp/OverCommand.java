@@ -21,7 +21,7 @@ final class OverCommand {
 
     private static void reply(NewsSession session, ArticleRange wanted) throws IOException {
         wanted.reply("224 Overview follows", slice -> {
-            Overview overview = session.server().overviews().of(wanted.articles(), slice);
+            Overview overview = wanted.overview(slice);
             if (wanted.messageId() == null) {
                 overview.write(slice, session.out());
             } else { // its number may be that of another group

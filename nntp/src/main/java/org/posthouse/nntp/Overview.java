@@ -46,6 +46,18 @@ final class Overview {
         this.text = text;
     }
 
+    /// The inverse of [#text()].
+    static Overview of(String lines) {
+        long[] numbers = new long[ArticleRange.SLICE_NUMBERS];
+        int[] starts = new int[numbers.length + 1];
+        int count = 0;
+        for (int at = 0; at < lines.length(); at = starts[count]) {
+            numbers[count] = Long.parseLong(lines, at, lines.indexOf('\t', at), 10);
+            starts[++count] = lines.indexOf('\n', at) + 1;
+        }
+        return new Overview(Arrays.copyOf(numbers, count), Arrays.copyOf(starts, count + 1), Octets.bytes(lines));
+    }
+
     /// Which field a header or a metadata item is, from 0; -1 if it is none of them.
     static int field(String name) {
         return NAMES.indexOf(name.toLowerCase(Locale.ROOT));
@@ -75,7 +87,7 @@ final class Overview {
     /// Whether it has the lines of a slice, and no other between them.
     boolean has(Slice slice) {
         int first = from(slice.first());
-        if (first + slice.to() - slice.from() > numbers.length) {
+        if (first + slice.size() > numbers.length) {
             return false;
         }
         for (int at = slice.from(); at < slice.to(); at++) {
@@ -115,6 +127,16 @@ final class Overview {
     private int from(long number) {
         int at = Arrays.binarySearch(numbers, number);
         return at < 0 ? -at - 1 : at;
+    }
+
+    /// How many lines.
+    int size() {
+        return numbers.length;
+    }
+
+    /// All lines, as an octet string.
+    String text() {
+        return Octets.of(text, 0, text.length);
     }
 
     /// The lines of a slice.

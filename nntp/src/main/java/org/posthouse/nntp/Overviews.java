@@ -4,17 +4,15 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import org.posthouse.nntp.ArticleRange.Slice;
 
-/// The overview that was asked for last, of all virtual servers of a process. It is made from the articles when a
-/// reader first asks, and is held against the folder each time, so it is never out of date and no delivery waits for
-/// it. May be used by many threads.
+/// The overview that was asked for last, of all virtual servers of a process. It comes from the store
+/// ([OverviewMemos]), or else from the articles, and is held against the folder each time, so it is never out of date
+/// and no delivery waits for it. May be used by many threads.
 public final class Overviews {
     private final long bytesMax;
     private final LinkedHashMap<Key, Overview> kept = new LinkedHashMap<>(64, 0.75f, true);
     private long bytes;
 
     /// All that a line depends on besides its article.
-    ///
-    /// @param server see [NewsServer#serial]
     private record Key(long server, long mailboxId, long uidValidity, String group, long slice) {}
 
     /// @param bytesMax of memory
@@ -23,17 +21,15 @@ public final class Overviews {
     }
 
     /// One that has the lines of a slice.
-    Overview of(Articles articles, Slice slice) throws IOException {
-        Newsgroup group = articles.group();
+    ///
+    /// @param server see [NewsServer#serial]
+    Overview of(long server, Articles articles, Slice slice) throws IOException {
         Key key = new Key(
-                articles.session().server().serial(),
-                group.id(),
-                group.folder().mailbox().uidValidity(),
-                group.name(),
-                slice.first() / ArticleRange.SLICE_NUMBERS);
+                server, articles.id(), articles.folder().mailbox().uidValidity(), articles.newsgroup(), slice.number());
         Overview overview = get(key);
         if (!overview.has(slice)) {
-            overview = overview.with(slice, articles);
+            overview = OverviewMemos.read(articles, slice).orElse(overview);
+            overview = overview.has(slice) ? overview : overview.with(slice, articles);
             put(key, overview);
         }
         return overview;

@@ -8,8 +8,8 @@ final class Selection {
     private long current; // the same
 
     /// @param article 0 for none
-    void select(Newsgroup group, long article) {
-        mailboxId = group.id();
+    void select(long mailbox, long article) {
+        mailboxId = mailbox;
         current = article;
     }
 

@@ -6,9 +6,15 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,6 +148,79 @@ class ReadingTest {
             }
             groups.changes().set(folder, folder.settings().newsgroup("own.renamed"));
             assertThat(client.lines(225, "HDR Xref 2")).containsExactly("2 news.example.org own.renamed:2");
+        }
+    }
+
+    @Test
+    void aNewOwnerHasTheOverviewFromTheStoreWhichKeepsNothingThatIsGone() throws IOException {
+        PublicFolder folder = own("own.stored", OTHER);
+        groups.add(
+                folder,
+                IntStream.rangeClosed(1, 300)
+                        .mapToObj(i -> "Subject: \u00e9" + i + "\n\n.")
+                        .toList());
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        ArticleHistory history = news.owner().intake().history();
+        String prefix = folder.id() + " ";
+        try (OverviewMemos memos = new OverviewMemos(news.store, TestNews.PATH_NAME, history, now::get)) {
+            List<String> made = overview(address, "own.stored");
+            memos.tend(() -> true);
+            assertThat(stored("lines " + prefix).values())
+                    .containsExactly(String.join("\r\n", made.subList(0, 255)) + "\r\n");
+
+            // Only the store can tell a reader of this subject.
+            SortedMap<String, String> marked = stored("lines " + prefix);
+            marked.replaceAll((_, lines) -> lines.replace("\u00e97\t", "stored\t"));
+            news.run(new Action.Remember(OverviewMemos.TABLE, marked));
+            groups.remove(folder, 8);
+            List<String> expected = new ArrayList<>(made);
+            expected.set(6, made.get(6).replace("\u00e97\t", "stored\t"));
+            expected.remove(7);
+            assertThat(overview(news.listen(news.owner()), "own.stored")).isEqualTo(expected);
+
+            now.set(now.get().plus(OverviewMemos.REVIEW_EVERY).plusSeconds(1));
+            groups.add(folder, List.of(""));
+            memos.tend(() -> true);
+            assertThat(stored("lines " + prefix).values())
+                    .containsExactly(String.join("\r\n", expected.subList(0, 254)) + "\r\n");
+
+            groups.add(folder, Collections.nCopies(210, "")); // up to 511
+            memos.tend(() -> true);
+            assertThat(stored("count " + prefix).values()).containsExactly("254", "256");
+
+            groups.remove(folder, LongStream.range(1, 256).toArray());
+            now.set(now.get().plus(OverviewMemos.REVIEW_EVERY).plusSeconds(1));
+            memos.tend(() -> true);
+            assertThat(stored("lines " + prefix)).hasSize(1);
+
+            groups.changes().remove(folder);
+            now.set(now.get().plus(OverviewMemos.REVIEW_EVERY).plusSeconds(1));
+            memos.tend(() -> true);
+            assertThat(stored("lines " + prefix)).isEmpty();
+            assertThat(stored("count " + prefix)).isEmpty();
+        }
+    }
+
+    private static SortedMap<String, String> stored(String prefix) {
+        return news.store.memos().read(OverviewMemos.TABLE, prefix, prefix, 9);
+    }
+
+    private static List<String> overview(InetSocketAddress server, String group) throws IOException {
+        try (NntpClient client = TestNews.client(server, OTHER)) {
+            client.expect(211, "GROUP " + group);
+            return client.lines(224, "OVER 1-");
+        }
+    }
+
+    @Test
+    void anArticleHasNoNulAndNoCrAlone() throws IOException {
+        groups.add(own("own.binary", OTHER), List.of("X-Odd: a\rControl: b\0c\r\n\r\none\r.\r\0two\r"));
+        try (NntpClient client = TestNews.client(address, OTHER)) {
+            client.expect(211, "GROUP own.binary");
+            List<String> article = client.lines(220, "ARTICLE");
+            assertThat(article).contains("X-Odd: a Control: b c").endsWith("", "one", ".", " two");
+            assertThat(client.lines(224, "OVER").getFirst())
+                    .contains("\t" + (String.join("\r\n", article).length() + 2) + "\t3\t");
         }
     }
 

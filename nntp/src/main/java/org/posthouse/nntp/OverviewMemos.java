@@ -1,0 +1,189 @@
+package org.posthouse.nntp;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.posthouse.folders.PublicFolders;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MailboxView;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.nntp.ArticleRange.Slice;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The overview in the store, so that a new owner need not read all articles to have it. A slice is written once all
+/// its numbers are given; from then on it can only lose articles, so their count tells whether it is up to date.
+/// Readers never rely on that ([Overviews]), and backups leave the table out. For one thread.
+///
+/// - `lines MAILBOX GROUP PATH-NAME SLICE`: the lines, as they are sent;
+/// - `count MAILBOX GROUP PATH-NAME SLICE`: how many they are.
+final class OverviewMemos implements AutoCloseable {
+    static final String TABLE = "news-overview";
+
+    /// The lines of a removed article stay for so long at most.
+    static final Duration REVIEW_EVERY = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(OverviewMemos.class);
+    private static final String LINES = "lines ";
+    private static final String COUNT = "count ";
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    /// Longer lines are left to the readers: their log entry would hold up mail.
+    private static final int SLICE_BYTES_MAX = 512 << 10;
+
+    private final MailStore store;
+    private final String pathName;
+    private final ArticleHistory history;
+    private final InstantSource clock;
+    private final AtomicBoolean changed = new AtomicBoolean();
+    private final Map<String, Long> written = new HashMap<>(); // by prefix: how many slices since the last review
+    private MailStore.Watch watch = () -> {};
+    private Epoch epoch;
+    private Instant review = Instant.MIN;
+
+    OverviewMemos(MailStore store, String pathName, ArticleHistory history, InstantSource clock) {
+        this.store = store;
+        this.pathName = pathName;
+        this.history = history;
+        this.clock = clock;
+    }
+
+    /// What is stored of a slice. It may have lines of articles that are gone.
+    static Optional<Overview> read(Articles articles, Slice slice) {
+        String key = LINES + prefix(articles) + slice.number();
+        return Optional.ofNullable(articles.store().memos().read(TABLE, key, key, 1).get(key))
+                .map(Overview::of);
+    }
+
+    /// All that a line depends on besides its article.
+    private static String prefix(Articles articles) {
+        return articles.id() + " " + articles.newsgroup() + " " + articles.pathName() + " ";
+    }
+
+    /// Writes what is missing, and now and then takes out what is gone.
+    ///
+    /// @param wanted asked between slices, since the first round may take minutes
+    void tend(BooleanSupplier wanted) {
+        Epoch now = store.enter();
+        if (!now.equals(epoch) || clock.instant().isAfter(review)) {
+            watch.close(); // it may be of a replica that is gone
+            watch = store.watches().user(Mailbox.PUBLIC, () -> changed.set(true));
+            written.clear();
+            changed.set(true);
+            dropOrphans();
+            epoch = now;
+            review = clock.instant().plus(REVIEW_EVERY);
+        }
+        if (changed.getAndSet(false)) {
+            try {
+                newsgroups().forEach(articles -> follow(articles, wanted));
+            } catch (RuntimeException e) {
+                changed.set(true);
+                throw e;
+            }
+        }
+    }
+
+    private List<Articles> newsgroups() {
+        return new PublicFolders(store)
+                .all().stream()
+                        .filter(folder -> !folder.settings().newsgroup().isEmpty())
+                        .map(folder -> new Articles(store, pathName, history, folder))
+                        .toList();
+    }
+
+    /// Those of folders that are gone, or are not that newsgroup any more.
+    private void dropOrphans() {
+        Set<String> present = newsgroups().stream().map(OverviewMemos::prefix).collect(Collectors.toSet());
+        for (var next = store.memos().read(TABLE, COUNT, COUNT, 1); !next.isEmpty(); ) {
+            String prefix = next.firstKey().substring(COUNT.length(), next.firstKey().lastIndexOf(' ') + 1);
+            if (!present.contains(prefix)) {
+                counts(prefix).keySet().forEach(slice -> write(prefix + slice, Overview.NONE));
+            }
+            next = store.memos().read(TABLE, COUNT, COUNT + prefix + "~", 1); // behind all digits
+        }
+    }
+
+    private void follow(Articles articles, BooleanSupplier wanted) {
+        String prefix = prefix(articles);
+        try {
+            long whole = store.status(articles.id()).uidNext() / ArticleRange.SLICE_NUMBERS;
+            if (whole > written.getOrDefault(prefix, 0L)) {
+                update(articles, whole, wanted);
+                written.put(prefix, whole);
+            }
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
+                throw e;
+            }
+        }
+    }
+
+    /// @param whole how many slices have all their numbers given
+    private void update(Articles articles, long whole, BooleanSupplier wanted) {
+        Map<Long, Integer> stored = counts(prefix(articles));
+        MailboxView view = store.view(articles.id());
+        int end = ArticleRange.from(view, whole * ArticleRange.SLICE_NUMBERS);
+        for (int at = 0; at < end; ) {
+            Slice slice = Slice.at(view, at, end);
+            Integer count = stored.remove(slice.number());
+            if ((count == null || count != slice.size()) && wanted.getAsBoolean()) {
+                update(articles, slice);
+            }
+            at = slice.to();
+        }
+        stored.keySet().forEach(empty -> write(prefix(articles) + empty, Overview.NONE));
+    }
+
+    private void update(Articles articles, Slice slice) {
+        try {
+            write(
+                    prefix(articles) + slice.number(),
+                    read(articles, slice).orElse(Overview.NONE).with(slice, articles));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.CORRUPT) {
+                throw e;
+            }
+            LOG.info("The overview of {} from {} on waits for a repair", articles.newsgroup(), slice.first());
+        }
+    }
+
+    /// By slice.
+    private Map<Long, Integer> counts(String prefix) {
+        Map<Long, Integer> counts = new HashMap<>();
+        String begin = COUNT + prefix;
+        store.memos().read(TABLE, begin, begin, Integer.MAX_VALUE)
+                .forEach((key, count) -> counts.put(Long.valueOf(key.substring(begin.length())), Integer.valueOf(count)));
+        return counts;
+    }
+
+    private void write(String key, Overview overview) {
+        SortedMap<String, String> memos = new TreeMap<>();
+        memos.put(COUNT + key, overview.size() == 0 ? "" : Integer.toString(overview.size()));
+        memos.put(LINES + key, overview.bytes() > SLICE_BYTES_MAX ? "" : overview.text());
+        Action.Done _ = store.execute(CommandId.NONE, new Action.Remember(TABLE, memos), DEADLINE);
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}
