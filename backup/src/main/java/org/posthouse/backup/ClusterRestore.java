@@ -136,6 +136,7 @@ final class ClusterRestore {
         }
         if (below.isEmpty()) {
             restore.quarantine();
+            restore.news();
         }
         Map<String, DirectoryImage.User> present = Restoring.users(image);
         Map<String, DirectoryImage.User> former = Restoring.users(saved.image());

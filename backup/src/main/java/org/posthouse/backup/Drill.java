@@ -75,6 +75,7 @@ record Drill(Repository repository, PackReader reader, ResultDraft report) {
                 }
                 if (!users.hasNext()) {
                     restore.quarantine();
+                    restore.news();
                     restore.services();
                 }
             }
@@ -117,7 +118,7 @@ record Drill(Repository repository, PackReader reader, ResultDraft report) {
         }
     }
 
-    /// Public folders skip UIDs ([PublicRestore#uidNext]).
+    /// Public folders skip UIDs ([RestoredNumbers]).
     private static boolean goesOn(String user, Folder saved, Folder copy) {
         return user.equals(Mailbox.PUBLIC) ? copy.uidNext() >= saved.uidNext() : copy.uidNext() == saved.uidNext();
     }

@@ -44,6 +44,7 @@ final class MailRestore {
     private final StoreSnapshot live;
     private final ResultDraft report;
     private final long ageSeconds;
+    private final RestoredNumbers numbers;
 
     /// Where bodies are by now that several messages had, so that they are stored once again.
     private final Recent<Long, Action.MessageRef> shared = new Recent<>(SHARED_BODIES_MAX);
@@ -72,6 +73,11 @@ final class MailRestore {
         this.live = live;
         this.report = report;
         this.ageSeconds = Math.max(1, age.toSeconds());
+        this.numbers = new RestoredNumbers(live, ageSeconds);
+    }
+
+    RestoredNumbers numbers() {
+        return numbers;
     }
 
     /// Restores all that a user had.
@@ -144,7 +150,7 @@ final class MailRestore {
     private void folder(UserMail user, Point.Account saved, Folder folder, Route route, Map<String, Folder> present)
             throws IOException {
         Optional<Folder> old = Optional.ofNullable(present.get(route.below + folder.name()));
-        long uidNext = PublicRestore.uidNext(folder, route, old, ageSeconds);
+        long uidNext = numbers.uidNext(user, folder, route, present);
         Filling filling = new Filling();
         long id;
         try {

@@ -2,30 +2,15 @@ package org.posthouse.backup;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.posthouse.mailstore.ArticleNumbers;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.ReadMarks;
 import org.posthouse.mailstore.StoreSnapshot.Folder;
 import org.posthouse.mailstore.StoreSnapshot.Metadata;
 
-/// What is different when a public folder is restored: its article numbers, and which settings it gets.
+/// Which settings a public folder gets when it is restored.
 final class PublicRestore {
     private PublicRestore() {}
-
-    /// The next UID of a restored folder, beyond those that the lost one gave after the backup. The gap grows with
-    /// the backup's age, so a second restore from it also passes the numbers given after the first.
-    ///
-    /// @param present the folder that it replaces; if that has come as far, the store goes on from there
-    static long uidNext(Folder saved, MailRestore.Route route, Optional<Folder> present, long ageSeconds) {
-        if (!route.to().equals(Mailbox.PUBLIC)
-                || !route.below().isEmpty()
-                || present.filter(folder -> folder.uidNext() >= saved.uidNext()).isPresent()) {
-            return saved.uidNext();
-        }
-        return ArticleNumbers.afterLoss(saved.uidNext(), ageSeconds);
-    }
 
     /// The metadata that a restored folder gets. A copy beside the original has no settings, or it would take the
     /// original's mail, and expire what was just brought back. No folder takes an address or a newsgroup from

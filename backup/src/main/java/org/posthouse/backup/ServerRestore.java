@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.ArticleNumbers;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.Queued;
@@ -33,7 +34,10 @@ final class ServerRestore {
     /// Memos about work that was under way, as `TABLE/KEY`. It must not be done again, or with other ids.
     private static final Pattern TRANSIENT =
             Pattern.compile("(pop3-locks|send-counts|scan-decisions|tallies|quarantine/(removing|scan|untold)"
-                    + "|import uploads|import [^/]*/jmap/(call|order))/");
+                    + "|import uploads|import [^/]*/jmap/(call|order)|news-feeds)/|news-history/read ");
+
+    /// What the tables of the news server begin with.
+    private static final String NEWS = "news-";
 
     private static final int PIECE_BYTES = 256 << 10;
 
@@ -61,12 +65,19 @@ final class ServerRestore {
         this.store = users.apply(Mailbox.SHARED);
     }
 
-    /// Passes over all ids that the lost store can have given since the backup.
+    /// Passes over all ids and article numbers that the lost store can have given since the backup.
     void skipIds() throws IOException {
         long seconds = Math.max(0, age.toSeconds());
         store.execute(new Action.Restore(new RestoreStep.SkipIds(
                 saved.store().bodyNext() + (seconds + 100) * 10_000,
                 saved.store().mailboxNext() + 100_000 + seconds / 10)));
+        Map<String, String> numbers = new TreeMap<>();
+        for (Point.Memos page : saved.memos()) {
+            if (page.page().table().equals(ArticleNumbers.TABLE)) {
+                numbers.putAll(texts(page));
+            }
+        }
+        mail.numbers().passLost(store, numbers);
     }
 
     /// @return empty if it cannot be read
@@ -110,12 +121,20 @@ final class ServerRestore {
         return false;
     }
 
-    /// All that belongs to no account.
+    /// The history of Message-IDs, and the keys that tell articles from mail. They come before the folders, which a
+    /// running news server reads and feeds to its peers as soon as they are there.
+    void news() throws IOException {
+        memos(table -> table.startsWith(NEWS), _ -> true);
+    }
+
+    /// All else that belongs to no account. A store has its own article numbers, or gets them by [#skipIds].
     ///
     /// @return how many messages the queue has got
     int services() throws IOException {
         mail.annotate(store, 0, saved.store().metadata(), new MailRestore.Route("", "", ""));
-        memos(table -> !table.equals(QUARANTINE), _ -> true);
+        memos(
+                table -> !table.equals(QUARANTINE) && !table.startsWith(NEWS) && !table.equals(ArticleNumbers.TABLE),
+                _ -> true);
         Set<String> waiting = new HashSet<>();
         for (List<Queued> some = live.queued(0);
                 !some.isEmpty();
@@ -147,9 +166,7 @@ final class ServerRestore {
             if (!tables.test(table)) {
                 continue;
             }
-            SortedMap<String, String> memos = read(page.texts(), Point.Texts.class, "the table " + table)
-                    .map(Point.Texts::memos)
-                    .orElseGet(TreeMap::new);
+            SortedMap<String, String> memos = texts(page);
             memos.keySet()
                     .removeIf(key -> !keys.test(key)
                             || TRANSIENT.matcher(table + "/" + key).lookingAt());
@@ -165,6 +182,12 @@ final class ServerRestore {
                 store.execute(new Action.Remember(table, memos));
             }
         }
+    }
+
+    private SortedMap<String, String> texts(Point.Memos page) throws IOException {
+        return read(page.texts(), Point.Texts.class, "the table " + page.page().table())
+                .map(Point.Texts::memos)
+                .orElseGet(TreeMap::new);
     }
 
     private boolean requeue(Queued envelope, Point.Ref eml) throws IOException {

@@ -45,10 +45,11 @@ import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.replication.LocalLog;
 
-/// A cluster of one node in this process: real decisions and stores, no replication and no links.
-final class OneNode implements BackupHost, AutoCloseable {
-    static final String ANN = "ann@example.org";
-    static final String BOB = "bob@example.org";
+/// A cluster of one node in this process: real decisions and stores, no replication and no links. Also for the tests of
+/// higher floors.
+public final class OneNode implements BackupHost, AutoCloseable {
+    public static final String ANN = "ann@example.org";
+    public static final String BOB = "bob@example.org";
 
     final Jobs jobs;
     String unreachable = "";
@@ -59,9 +60,9 @@ final class OneNode implements BackupHost, AutoCloseable {
     private final Path folder;
     private final StoreMemory memory = new StoreMemory();
     private final StoreService store;
-    private ClusterImage image;
+    private volatile ClusterImage image;
 
-    OneNode(Path folder, String... users) throws IOException {
+    public OneNode(Path folder, String... users) throws IOException {
         this.folder = folder;
         image = new FirstPlan(
                         UUID.randomUUID().toString(),
@@ -91,11 +92,11 @@ final class OneNode implements BackupHost, AutoCloseable {
                 .image();
     }
 
-    StoreService store() {
+    public StoreService store() {
         return store;
     }
 
-    <R> R execute(Action<R> action) {
+    public <R> R execute(Action<R> action) {
         return store.execute(CommandId.NONE, action, Duration.ofMinutes(1));
     }
 
@@ -103,7 +104,7 @@ final class OneNode implements BackupHost, AutoCloseable {
         return store.mailbox(user, name).orElseThrow().id();
     }
 
-    void append(String user, String name, String text, String... flags) throws IOException {
+    public void append(String user, String name, String text, String... flags) throws IOException {
         try (FolderWriter writer = mail("vs1", user).writer(Action.ImportFolder.named(name))) {
             writer.add(new Action.ImportMessage(
                     0,
@@ -183,7 +184,7 @@ final class OneNode implements BackupHost, AutoCloseable {
         return run(new BackupRequest(job));
     }
 
-    BackupResult run(BackupRequest request) throws IOException {
+    public BackupResult run(BackupRequest request) throws IOException {
         now = now.plusSeconds(1);
         return jobs.run(
                 BackupJson.MAPPER.readValue(BackupJson.MAPPER.writeValueAsBytes(request), BackupRequest.class),

@@ -8,13 +8,16 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
+import org.posthouse.mailstore.ArticleNumbers;
 import org.posthouse.mailstore.PublicMetadata;
 
 class PublicRestoreTest extends WithBackup {
@@ -62,6 +65,50 @@ class PublicRestoreTest extends WithBackup {
                 given = uidNext(other);
             }
         }
+        try (OneNode other = new OneNode(dir.resolve("with a copy"))) {
+            other.run(
+                    named(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.BESIDE, "public:vs1", "", "")));
+            assertThat(ArticleNumbers.next(other.store(), "firm.news")).isGreaterThan(uidNext(node));
+        }
+    }
+
+    @Test
+    void aRunningNewsServerFindsItsMemosBeforeTheArticles() throws IOException {
+        node.execute(new Action.Remember("news-seals", new TreeMap<>(Map.of("name", "key"))));
+        node.execute(new Action.Remember("news-history", new TreeMap<>(Map.of("<a@b>", ".", "read 7", "2"))));
+        node.execute(new Action.Remember(ArticleNumbers.TABLE, new TreeMap<>(Map.of("firm.left", "5000000"))));
+        fill();
+        try (OneNode other = new OneNode(dir.resolve("new"))) {
+            Set<String> known = new TreeSet<>();
+            other.beforeEachRequest = () -> {
+                if (other.store().metadata().ofPublicFolders().isEmpty()) {
+                    known.addAll(
+                            other.store().memos().read("news-seals", "", "", 9).keySet());
+                    known.addAll(other.store()
+                            .memos()
+                            .read("news-history", "", "", 9)
+                            .keySet());
+                }
+            };
+            other.run(named(new BackupRequest.RestoreCluster(NEWEST, false)));
+            assertThat(known).containsExactly("<a@b>", "name");
+            assertThat(ArticleNumbers.next(other.store(), "firm.left")).isGreaterThan(6_000_000);
+        }
+    }
+
+    @Test
+    void aNewsgroupThatChangesFoldersByARestoreGoesOnWithItsNumbers() throws IOException {
+        fill();
+        // The newsgroup has gone on in a folder that was removed since, and its first folder is another one by now.
+        node.execute(new Action.Remember(ArticleNumbers.TABLE, new TreeMap<>(Map.of("firm.news", "5000000"))));
+        var other = new Annotation(PublicMetadata.NEWSGROUP, "firm.other");
+        node.execute(new Action.Annotate(node.id(PUBLIC, "News"), PUBLIC, List.of(other)));
+        long given = uidNext(node);
+        node.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, "public:vs1", "", "News"));
+        assertThat(node.store().metadata().annotations(node.id(PUBLIC, "News"), ANN))
+                .isEqualTo(SETTINGS);
+        assertThat(uidNext(node)).isGreaterThanOrEqualTo(5_000_000);
+        assertThat(ArticleNumbers.next(node.store(), "firm.other")).isGreaterThanOrEqualTo(given);
     }
 
     @Test

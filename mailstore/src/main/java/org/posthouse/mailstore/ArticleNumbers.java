@@ -11,8 +11,8 @@ public final class ArticleNumbers {
     /// Memos by newsgroup: the next number that it had when it left its folder.
     public static final String TABLE = "newsgroup-numbers";
 
-    /// The memo for all newsgroups: one that only lost replicas knew may have come so far.
-    private static final String ANY = "*";
+    /// The memo for all newsgroups: one that only a lost store or replica knew may have come so far.
+    public static final String ANY = "*";
 
     /// RFC 3977 section 6.
     private static final long NUMBER_MAX = Integer.MAX_VALUE;

@@ -38,8 +38,8 @@ record Articles(MailStore store, String pathName, ArticleHistory history, Public
     static Found find(NewsSession session, String messageId) {
         Newsgroups groups = new Newsgroups(session);
         return session.server().intake().history().find(messageId).stream()
-                .flatMap(copy -> groups.byId(copy.mailboxId()).stream()
-                        .map(group -> new Found(of(session, group), copy.uid())))
+                .flatMap(copy ->
+                        groups.byId(copy.mailboxId()).stream().map(group -> new Found(of(session, group), copy.uid())))
                 .findFirst()
                 .orElseThrow(Articles::unknownId);
     }
@@ -74,8 +74,8 @@ record Articles(MailStore store, String pathName, ArticleHistory history, Public
         if (rows.isEmpty()) {
             return;
         }
-        LongFunction<MailStore.Body> bodies =
-                store.bodies().opener(rows.stream().mapToLong(MessageRow::bodyId).toArray());
+        LongFunction<MailStore.Body> bodies = store.bodies()
+                .opener(rows.stream().mapToLong(MessageRow::bodyId).toArray());
         for (MessageRow row : rows) {
             try (Article article = open(bodies.apply(row.bodyId()), row)) {
                 reader.read(article);

@@ -22,10 +22,11 @@ final class NewnewsCommand {
         for (Newsgroup group : new Newsgroups(session).listed(names)) {
             int order = group.name().compareTo(place[0]);
             if (order >= 0) {
-                ArticleRange fresh =
-                        ArticleRange.of(session, Articles.of(session, group), since(session.store(), group.id(), since));
-                fresh.write(order == 0 ? Long.parseLong(place[1]) : 0, group.name() + " ", slice -> fresh.overview(slice)
-                        .values(slice, MESSAGE_ID, (_, id) -> out.line(id)));
+                ArticleRange fresh = ArticleRange.of(
+                        session, Articles.of(session, group), since(session.store(), group.id(), since));
+                fresh.write(
+                        order == 0 ? Long.parseLong(place[1]) : 0, group.name() + " ", slice -> fresh.overview(slice)
+                                .values(slice, MESSAGE_ID, (_, id) -> out.line(id)));
             }
         }
         out.end();

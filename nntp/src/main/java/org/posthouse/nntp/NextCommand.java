@@ -25,8 +25,7 @@ final class NextCommand {
         if (at < 0 || at == view.size()) {
             throw forward ? new NewsRefusal(421, "No next article") : new NewsRefusal(422, "No previous article");
         }
-        MessageRow row =
-                session.store().message(articles.id(), view.uid(at)).orElseThrow(Selection::noCurrent);
+        MessageRow row = session.store().message(articles.id(), view.uid(at)).orElseThrow(Selection::noCurrent);
         try (Article article = articles.open(row)) {
             session.out().line("223 " + row.uid() + " " + article.messageId());
         }

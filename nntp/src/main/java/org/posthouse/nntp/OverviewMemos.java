@@ -67,7 +67,8 @@ final class OverviewMemos implements AutoCloseable {
     /// What is stored of a slice. It may have lines of articles that are gone.
     static Optional<Overview> read(Articles articles, Slice slice) {
         String key = LINES + prefix(articles) + slice.number();
-        return Optional.ofNullable(articles.store().memos().read(TABLE, key, key, 1).get(key))
+        return Optional.ofNullable(
+                        articles.store().memos().read(TABLE, key, key, 1).get(key))
                 .map(Overview::of);
     }
 
@@ -112,7 +113,8 @@ final class OverviewMemos implements AutoCloseable {
     private void dropOrphans() {
         Set<String> present = newsgroups().stream().map(OverviewMemos::prefix).collect(Collectors.toSet());
         for (var next = store.memos().read(TABLE, COUNT, COUNT, 1); !next.isEmpty(); ) {
-            String prefix = next.firstKey().substring(COUNT.length(), next.firstKey().lastIndexOf(' ') + 1);
+            String prefix =
+                    next.firstKey().substring(COUNT.length(), next.firstKey().lastIndexOf(' ') + 1);
             if (!present.contains(prefix)) {
                 counts(prefix).keySet().forEach(slice -> write(prefix + slice, Overview.NONE));
             }
@@ -170,8 +172,10 @@ final class OverviewMemos implements AutoCloseable {
     private Map<Long, Integer> counts(String prefix) {
         Map<Long, Integer> counts = new HashMap<>();
         String begin = COUNT + prefix;
-        store.memos().read(TABLE, begin, begin, Integer.MAX_VALUE)
-                .forEach((key, count) -> counts.put(Long.valueOf(key.substring(begin.length())), Integer.valueOf(count)));
+        store.memos()
+                .read(TABLE, begin, begin, Integer.MAX_VALUE)
+                .forEach((key, count) ->
+                        counts.put(Long.valueOf(key.substring(begin.length())), Integer.valueOf(count)));
         return counts;
     }
 
