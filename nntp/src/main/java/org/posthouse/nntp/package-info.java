@@ -1,6 +1,6 @@
 /// The news server (RFC 3977 and extensions; docs/news.md, docs/news-feeds.md). A newsgroup is a public folder, an
-/// article one of its messages, and the article's number its UID. Nothing of its own on disk: overview is kept in
-/// memory, the history, the progress of feeds and the keys of [ArticleSeal] in memos of the store.
+/// article one of its messages, and the article's number its UID. Nothing of its own on disk: the overview, the
+/// history, the progress of feeds and the keys of [ArticleSeal] are memos of the store.
 ///
 /// Promises:
 /// - A message is the same article at every owner, however it came ([Article]).
