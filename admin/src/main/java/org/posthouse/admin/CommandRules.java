@@ -10,11 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.posthouse.cluster.AccessCommand;
+import org.posthouse.cluster.AcmeCommand;
 import org.posthouse.cluster.AddressingCommand;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DomainView;
+import org.posthouse.cluster.MailFlowCommand;
+import org.posthouse.cluster.ProviderCommand;
+import org.posthouse.cluster.PublicAddressCommand;
+import org.posthouse.cluster.RestoreCommand;
+import org.posthouse.cluster.ScanCommand;
 import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.UpdateRegistry.Write;
 import org.posthouse.cluster.UserImportCommand;
@@ -22,8 +28,7 @@ import org.posthouse.cluster.UserRecords;
 import org.posthouse.directory.Addresses;
 
 /// What a caller may do to the image and see of it. The rules look at the cluster's own commands, whose addresses are
-/// canonical, so they hold however an operation spells or finds its arguments. What is not listed needs the role
-/// `cluster`.
+/// canonical, so they hold however an operation spells or finds its arguments.
 public final class CommandRules {
     private final Caller caller;
     private final ClusterImage image;
@@ -36,49 +41,61 @@ public final class CommandRules {
 
     /// @param accounts that it changes, or whose mail it redirects
     /// @param named other addresses and domains that have to be the caller's
-    private record Needs(Permission permission, List<String> accounts, List<String> named) {
-        static final Needs CLUSTER = new Needs(Permission.MANAGE_CLUSTER, List.of(), List.of());
+    /// @param shutsOut whether those accounts cannot log in afterwards
+    private record Needs(Permission permission, List<String> accounts, List<String> named, boolean shutsOut) {
+        static final Needs CLUSTER = new Needs(Permission.MANAGE_CLUSTER, List.of(), List.of(), false);
+
+        static Needs password(String account) {
+            return new Needs(Permission.RESET_PASSWORD, List.of(account), List.of(), false);
+        }
 
         static Needs people(String account, String... named) {
             return new Needs(
                     Permission.MANAGE_PEOPLE,
                     List.of(account),
-                    Stream.of(named).filter(each -> !each.isEmpty()).toList());
+                    Stream.of(named).filter(each -> !each.isEmpty()).toList(),
+                    false);
+        }
+
+        Needs shuttingOut(boolean does) {
+            return new Needs(permission, accounts, named, does);
         }
     }
 
     private static Stream<Needs> needs(ClusterImage image, Command command) {
         return switch (command) {
             case Command.Request c -> needs(image, c.command());
-            case Command.AddUsers c -> c.users().stream().map(CommandRules::needs);
-            case UserImportCommand.ChangeDirectory c -> c.commands().stream().map(CommandRules::needs);
+            case Command.AddUsers c -> c.users().stream().flatMap(each -> needs(image, each));
+            case UserImportCommand.ChangeDirectory c -> c.commands().stream().flatMap(each -> needs(image, each));
             case UpdateRegistry c -> c.writes().stream().map(write -> needs(image, write));
-            default -> Stream.of(needs(command));
-        };
-    }
-
-    private static Needs needs(Command command) {
-        return switch (command) {
-            case Command.SetPassword c -> new Needs(Permission.RESET_PASSWORD, List.of(c.address()), List.of());
-            case AccessCommand.SignOut c -> new Needs(Permission.RESET_PASSWORD, List.of(c.address()), List.of());
-            case Command.AddUser c -> Needs.people(c.address());
-            case Command.RemoveUser c -> Needs.people(c.address(), c.heir());
-            case Command.RestoreUser c -> Needs.people(c.as().isEmpty() ? c.name() : c.as(), c.name());
-            case Command.SetEnabled c -> Needs.people(c.address());
-            case AddressingCommand.SetHourlyLimit c -> Needs.people(c.address());
-            case Command.SetQuota c -> Needs.people(c.address());
-            case Command.AddAlias c -> Needs.people(c.address());
-            case Command.SetAlias c -> Needs.people(c.address());
-            case Command.RemoveAlias c -> Needs.people(c.address());
-            case AddressingCommand.SetForward c -> Needs.people(c.forward().address());
-            case AddressingCommand.RemoveForward c -> Needs.people(c.address());
+            case Command.SetPassword c -> Stream.of(Needs.password(c.address()));
+            case AccessCommand.SignOut c -> Stream.of(Needs.password(c.address()));
+            case Command.AddUser c -> Stream.of(Needs.people(c.address()));
+            case Command.RemoveUser c ->
+                Stream.of(Needs.people(c.address(), c.heir()).shuttingOut(true));
+            case Command.RestoreUser c -> Stream.of(Needs.people(c.as().isEmpty() ? c.name() : c.as(), c.name()));
+            case Command.SetEnabled c -> Stream.of(Needs.people(c.address()).shuttingOut(!c.enabled()));
+            case AddressingCommand.SetHourlyLimit c -> Stream.of(Needs.people(c.address()));
+            case Command.SetQuota c -> Stream.of(Needs.people(c.address()));
+            case Command.AddAlias c -> Stream.of(Needs.people(c.address()));
+            case Command.SetAlias c -> Stream.of(Needs.people(c.address()));
+            case Command.RemoveAlias c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.SetForward c ->
+                Stream.of(Needs.people(c.forward().address()));
+            case AddressingCommand.RemoveForward c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.AddList c ->
-                Needs.people(c.list().address(), c.list().owner());
+                Stream.of(Needs.people(c.list().address(), c.list().owner()));
             case AddressingCommand.SetList c ->
-                Needs.people(c.address(), c.owner().orElse(""));
-            case AddressingCommand.ChangeMembers c -> Needs.people(c.address());
-            case AddressingCommand.RemoveList c -> Needs.people(c.address());
-            default -> Needs.CLUSTER;
+                Stream.of(Needs.people(c.address(), c.owner().orElse("")));
+            case AddressingCommand.ChangeMembers c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.RemoveList c -> Stream.of(Needs.people(c.address()));
+            case Command.AddDomain _, Command.SetDomainProperty _, Command.RemoveDomain _ -> Stream.of(Needs.CLUSTER);
+            case AddressingCommand.ReportHourlyLimit _, UserImportCommand.RenewPassword _ -> Stream.of(Needs.CLUSTER);
+            case AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ -> Stream.of(Needs.CLUSTER);
+            case Command.Internal _, Command.OfGroup _, Command.OfResource _ -> Stream.of(Needs.CLUSTER);
+            case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
+            case AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
+            case PublicAddressCommand _, RestoreCommand _, ScanCommand _ -> Stream.of(Needs.CLUSTER);
         };
     }
 
@@ -94,12 +111,15 @@ public final class CommandRules {
 
     /// @throws DeniedException unless the caller may give the command
     public void require(Command command) throws DeniedException {
-        if (shutOut(command)
+        List<Needs> all = needs(image, command).toList();
+        if (all.stream()
+                .filter(Needs::shutsOut)
+                .flatMap(needs -> needs.accounts().stream())
                 .map(address -> image.directory().users().get(address))
                 .anyMatch(user -> user != null && BearerTokens.actsFor(image, caller, user))) {
             throw new DeniedException("that would lock you out; ask another administrator, or use the command line");
         }
-        for (Needs needs : needs(image, command).toList()) {
+        for (Needs needs : all) {
             caller.require(needs.permission());
             for (String address : needs.named()) {
                 caller.requireSees(address(address));
@@ -108,16 +128,6 @@ public final class CommandRules {
                 requireAccount(address(account));
             }
         }
-    }
-
-    private static Stream<String> shutOut(Command command) {
-        return switch (command) {
-            case Command.Request c -> shutOut(c.command());
-            case UserImportCommand.ChangeDirectory c -> c.commands().stream().flatMap(CommandRules::shutOut);
-            case Command.RemoveUser c -> Stream.of(c.address());
-            case Command.SetEnabled c when !c.enabled() -> Stream.of(c.address());
-            default -> Stream.empty();
-        };
     }
 
     /// A removed user may be named by the stored name.

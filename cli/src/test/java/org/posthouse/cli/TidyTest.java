@@ -2,8 +2,13 @@ package org.posthouse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.source.tree.CaseLabelTree;
+import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.PatternCaseLabelTree;
+import com.sun.source.tree.SwitchExpressionTree;
+import com.sun.source.tree.SwitchTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
@@ -15,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -24,12 +30,18 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Style as a test (STYLE.md): lengths, banned calls with what to use instead, packages that explain themselves.
 class TidyTest {
     private static final int LINE_CHARS_MAX = 120;
     private static final int FILE_LINES_MAX = 600;
     private static final int FUNCTION_LINES_MAX = 70;
+
+    private static final Pattern KIND = Pattern.compile("(\\w*Event|\\w*Command|Action)\\.");
+    private static final Pattern CATCH_ALL =
+            Pattern.compile("default|(Event|Command|Action<.*>|Object) \\w*|(Event|Command)\\.Family _?");
 
     private static final Path ROOT = Path.of(System.getProperty("posthouse.root"));
 
@@ -63,7 +75,7 @@ class TidyTest {
         for (Path source : sources) {
             findings.addAll(findings(source));
         }
-        findings.addAll(longFunctions(sources));
+        findings.addAll(syntaxFindings(sources));
         findings.addAll(packagesWithoutInfo(sources));
         findings.addAll(sharedNames(sources));
         assertThat(findings).isEmpty();
@@ -81,13 +93,22 @@ class TidyTest {
                         + "}\n");
         Files.writeString(test, "class UntidyTest {\n    void sleeps() { Thread.sl" + "eep(1); }\n}\n");
         assertThat(String.join("\n", findings(test))).contains("await the event");
-        assertThat(String.join("\n", longFunctions(List.of(source)))).contains("longFunction");
+        assertThat(String.join("\n", syntaxFindings(List.of(source)))).contains("longFunction");
         assertThat(String.join("\n", findings(source)))
                 .contains("do it, or file an issue")
                 .contains("characters")
                 .contains("lines in the file");
         assertThat(sharedNames(List.of(source, test, folder.resolve("other/src/main/Untidy.java"))))
                 .containsExactly("Untidy.java is in several modules; one keeps the name");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default, 1", "case Event other, 1", "case Event.Family _, 1", "case Event.NodeDown _, 0"})
+    void aSwitchThatTakesNewEventsUnaskedIsFound(String last, int found, @TempDir Path folder) throws IOException {
+        String cases = "switch (e) { case Event.NodeUp _ -> f(); " + last + " -> f(); }";
+        Path source = Files.writeString(
+                folder.resolve("Open.java"), "class Open { void g() { " + cases + " int i = " + cases + "; } }");
+        assertThat(syntaxFindings(List.of(source))).hasSize(2 * found);
     }
 
     private static String where(Path source) {
@@ -124,8 +145,8 @@ class TidyTest {
         });
     }
 
-    /// All files in one go: the compiler takes longer to start than to parse.
-    private static List<String> longFunctions(List<Path> sources) throws IOException {
+    /// Long functions and open switches. All files in one go: the compiler takes longer to start than to parse.
+    private static List<String> syntaxFindings(List<Path> sources) throws IOException {
         List<String> findings = new ArrayList<>();
         List<Path> measured = sources.stream()
                 .filter(source -> !where(source).contains("src/test")) // a test's table may be as long as it has cases
@@ -148,10 +169,43 @@ class TidyTest {
                         }
                         return super.visitMethod(method, null);
                     }
+
+                    @Override
+                    public Void visitSwitch(SwitchTree tree, Void nothing) {
+                        checkCases(tree.getCases());
+                        return super.visitSwitch(tree, null);
+                    }
+
+                    @Override
+                    public Void visitSwitchExpression(SwitchExpressionTree tree, Void nothing) {
+                        checkCases(tree.getCases());
+                        return super.visitSwitchExpression(tree, null);
+                    }
+
+                    private void checkCases(List<? extends CaseTree> cases) {
+                        catchAll(cases)
+                                .ifPresent(label -> findings.add(where + ":"
+                                        + unit.getLineMap().getLineNumber(positions.getStartPosition(unit, label))
+                                        + ": '" + label
+                                        + "' takes a new event, command or action unasked; name the others"));
+                    }
                 }.scan(unit, null);
             }
         }
         return findings;
+    }
+
+    /// In a switch over events, commands or actions, the label that keeps the compiler from asking for a new one.
+    private static Optional<CaseLabelTree> catchAll(List<? extends CaseTree> cases) {
+        List<CaseLabelTree> labels = cases.stream()
+                .<CaseLabelTree>flatMap(each -> each.getLabels().stream())
+                .toList();
+        boolean closed = labels.stream()
+                .anyMatch(label -> label instanceof PatternCaseLabelTree
+                        && KIND.matcher(label.toString()).lookingAt());
+        return labels.stream()
+                .filter(label -> closed && CATCH_ALL.matcher(label.toString()).matches())
+                .findFirst();
     }
 
     /// A name in a log line or a search leads to one file.

@@ -20,7 +20,9 @@ public sealed interface AccessCommand extends Command.Family {
 
     @Override
     default Origin givenBy() {
-        return Origin.OPERATOR;
+        return switch (this) {
+            case AdmitOutsider _, EvictOutsider _, SignOut _ -> Origin.OPERATOR;
+        };
     }
 
     @Override

@@ -12,7 +12,9 @@ public sealed interface AccessEvent extends Event.Family {
 
     @Override
     default int level() {
-        return Outsider.LEVEL;
+        return switch (this) {
+            case OutsiderAdmitted _, OutsiderEvicted _ -> Outsider.LEVEL;
+        };
     }
 
     @Override

@@ -24,7 +24,10 @@ public sealed interface AcmeCommand extends Command.Family {
 
     @Override
     default Origin givenBy() {
-        return this instanceof NoteAcme ? Origin.NODE : Origin.OPERATOR;
+        return switch (this) {
+            case RequestCertificate _, RenewCertificate _, StopAcme _ -> Origin.OPERATOR;
+            case NoteAcme _ -> Origin.NODE;
+        };
     }
 
     @Override

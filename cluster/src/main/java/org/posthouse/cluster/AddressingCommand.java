@@ -39,7 +39,11 @@ public sealed interface AddressingCommand extends Command.Family {
 
     @Override
     default Origin givenBy() {
-        return this instanceof ReportHourlyLimit ? Origin.NODE : Origin.OPERATOR;
+        return switch (this) {
+            case SetForward _, RemoveForward _, AddList _, SetList _, ChangeMembers _, RemoveList _ -> Origin.OPERATOR;
+            case SetHourlyLimit _ -> Origin.OPERATOR;
+            case ReportHourlyLimit _ -> Origin.NODE;
+        };
     }
 
     @Override

@@ -30,7 +30,10 @@ public sealed interface AddressingEvent extends Event.Family {
 
     @Override
     default int level() {
-        return LEVEL;
+        return switch (this) {
+            case ForwardPut _, ForwardRemoved _, ListPut _, ListRemoved _, OutsideAliasPut _, HourlyLimitSet _ -> LEVEL;
+            case HourlyLimitExceeded _ -> LEVEL;
+        };
     }
 
     @Override

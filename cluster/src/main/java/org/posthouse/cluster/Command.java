@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What the coordinator is asked to decide.
+/// What the coordinator is asked to decide. A new command joins a [Family] or a topic such as [OfGroup], and the
+/// compiler names each switch that has to say something of it. A switch names a whole topic only where no command of
+/// that topic can matter.
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "command")
 public sealed interface Command {
 
@@ -29,6 +31,24 @@ public sealed interface Command {
         Decision decide(ClusterImage image, long now);
     }
 
+    /// Given by nodes or the coordinator itself, never by operators.
+    sealed interface Internal extends Command {}
+
+    /// An operator wants something of a virtual server as a whole.
+    sealed interface OfGroup extends Command {}
+
+    /// An operator wants something of a resource.
+    sealed interface OfResource extends Command {}
+
+    /// An operator wants something of a node.
+    sealed interface OfNode extends Command {}
+
+    /// An operator wants something of a front end.
+    sealed interface OfFrontEnd extends Command {}
+
+    /// An operator changes domains, users or aliases.
+    sealed interface OfDirectory extends Command {}
+
     /// Whose to give a command is.
     enum Origin {
         /// The coordinator's own.
@@ -42,10 +62,10 @@ public sealed interface Command {
     }
 
     /// The first command of all: the cluster as it was planned before any process started.
-    record CreateCluster(ClusterImage planned) implements Command {}
+    record CreateCluster(ClusterImage planned) implements Internal {}
 
     /// Time has passed; this is what is known. Never accepted from outside.
-    record Tick(Facts facts) implements Command {}
+    record Tick(Facts facts) implements Internal {}
 
     /// A node without its replica of the cluster group asks under which incarnation it takes part from now on. The
     /// answer has it as `incarnation`.
@@ -56,61 +76,61 @@ public sealed interface Command {
     /// @param known the newest incarnation in the cluster group that it knows it was given; 0 if it knows of none.
     ///     If a newer one was given, the node is refused and told that as `incarnation`: what an earlier process of
     ///     its asked, and what comes late, does not take the seat from what was begun since
-    record RejoinNode(String node, boolean whole, int closed, int known, String reason) implements Command {}
+    record RejoinNode(String node, boolean whole, int closed, int known, String reason) implements Internal {}
 
     /// A node found its replica of a virtual server damaged or gone.
-    record ReportLost(String group, String node, int incarnation, String reason) implements Command {}
+    record ReportLost(String group, String node, int incarnation, String reason) implements Internal {}
 
     /// Moves a virtual server.
-    record Move(String virtualServer, String target) implements Command {}
+    record Move(String virtualServer, String target) implements OfGroup {}
 
     /// Has a replica made on another node in place of one that is neither the owner's nor the heir's.
-    record MoveReplica(String virtualServer, String from, String to) implements Command {}
+    record MoveReplica(String virtualServer, String from, String to) implements OfGroup {}
 
     /// The owner could not hand over, having asked often enough.
-    record GiveUpMove(String virtualServer, String target, String reason) implements Command {}
+    record GiveUpMove(String virtualServer, String target, String reason) implements Internal {}
 
     /// The owner of a virtual server in shared mode could not take its folder over.
     ///
     /// @param damaged whether it had the folder, but could not open what is in it: that counts as a failover
-    record ReportUnable(String virtualServer, String node, boolean damaged, String reason) implements Command {}
+    record ReportUnable(String virtualServer, String node, boolean damaged, String reason) implements Internal {}
 
     /// Makes a virtual server in the running cluster, as a planned one is made before it runs.
     ///
     /// @param room how many virtual servers its owner may own
     /// @param owner on which it is to be; if empty, on the node with room that holds fewest replicas
-    record CreateGroup(FirstPlan.PlannedServer planned, RoomPolicy room, Optional<String> owner) implements Command {}
+    record CreateGroup(FirstPlan.PlannedServer planned, RoomPolicy room, Optional<String> owner) implements OfGroup {}
 
     /// Deletes a virtual server that is offline and holds no user's mailboxes.
-    record DeleteGroup(String virtualServer) implements Command {}
+    record DeleteGroup(String virtualServer) implements OfGroup {}
 
     /// Gives a virtual server another name, for operators. Its storage group, and what nodes and front ends tell each
     /// other of it, keep the name that it was created with.
-    record RenameGroup(String virtualServer, String name) implements Command {}
+    record RenameGroup(String virtualServer, String name) implements OfGroup {}
 
     /// A node tells that it takes no part any more in what was the storage group of a deleted virtual server.
-    record ReportPutAside(String group, String node, int incarnation) implements Command {}
+    record ReportPutAside(String group, String node, int incarnation) implements Internal {}
 
     /// Brings a virtual server's resources online, or takes them offline; its storage group is replicated either way.
     /// Online also forgets its failovers so far.
-    record SetGroupWanted(String virtualServer, boolean wanted) implements Command {}
+    record SetGroupWanted(String virtualServer, boolean wanted) implements OfGroup {}
 
     /// Sets one setting of a virtual server's policy: `preferred-owners`, `possible-owners`, `room`, `failback`,
     /// `failover-threshold`, `failover-period`.
-    record SetGroupProperty(String virtualServer, String property, String value) implements Command {}
+    record SetGroupProperty(String virtualServer, String property, String value) implements OfGroup {}
 
     /// Brings one resource online, or takes it offline; its group stays where it is.
-    record SetResourceWanted(String virtualServer, String resource, boolean wanted) implements Command {}
+    record SetResourceWanted(String virtualServer, String resource, boolean wanted) implements OfResource {}
 
     /// Sets one property of a resource: of its type's, or a setting of its policy ([ResourcePolicy#settings]).
     record SetResourceProperty(String virtualServer, String resource, String property, String value)
-            implements Command {}
+            implements OfResource {}
 
     /// Has a resource fail, to see what its policy makes of it.
-    record FailResource(String virtualServer, String resource) implements Command {}
+    record FailResource(String virtualServer, String resource) implements OfResource {}
 
     /// Makes a resource depend on another of its group; refused if that closes a cycle.
-    record AddDependency(String virtualServer, String resource, String on) implements Command {}
+    record AddDependency(String virtualServer, String resource, String on) implements OfResource {}
 
     /// Gives a virtual server another resource.
     ///
@@ -124,31 +144,31 @@ public sealed interface Command {
             SortedMap<String, String> properties,
             List<String> dependsOn,
             boolean wanted)
-            implements Command {}
+            implements OfResource {}
 
     /// Takes a resource away from its virtual server; refused while another depends on it.
-    record DeleteResource(String virtualServer, String resource) implements Command {}
+    record DeleteResource(String virtualServer, String resource) implements OfResource {}
 
     /// Gives a resource another name; those that depend on it follow.
-    record RenameResource(String virtualServer, String resource, String name) implements Command {}
+    record RenameResource(String virtualServer, String resource, String name) implements OfResource {}
 
     /// Lets a resource come online on a node.
-    record AddPossibleOwner(String virtualServer, String resource, String node) implements Command {}
+    record AddPossibleOwner(String virtualServer, String resource, String node) implements OfResource {}
 
     /// Does not let a resource come online on a node any more.
-    record RemovePossibleOwner(String virtualServer, String resource, String node) implements Command {}
+    record RemovePossibleOwner(String virtualServer, String resource, String node) implements OfResource {}
 
     /// The coordinator saw which certificates nodes show on their links. Never accepted from outside.
-    record NoteCertificates(SortedMap<String, Certificates.Certificate> seen) implements Command {}
+    record NoteCertificates(SortedMap<String, Certificates.Certificate> seen) implements Internal {}
 
     /// A node tells which types of resources it can bring online.
-    record DeclareTypes(String node, List<ResourceTypeFacts> types) implements Command {}
+    record DeclareTypes(String node, List<ResourceTypeFacts> types) implements Internal {}
 
     /// Ends a dependency.
-    record RemoveDependency(String virtualServer, String resource, String on) implements Command {}
+    record RemoveDependency(String virtualServer, String resource, String on) implements OfResource {}
 
     /// Lets a node take things over, or no more (pause), or give away what it owns (drain).
-    record SetNodeDuty(String node, NodeDuty duty) implements Command {}
+    record SetNodeDuty(String node, NodeDuty duty) implements OfNode {}
 
     /// Lets a node with an empty folder and a certificate of the cluster's join.
     ///
@@ -162,7 +182,7 @@ public sealed interface Command {
             int linkPort,
             String hardware,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness)
-            implements Command {
+            implements OfNode {
 
         /// One that can host something.
         public AddNode(String node, String host, int replicationPort, int linkPort, String hardware) {
@@ -171,19 +191,19 @@ public sealed interface Command {
     }
 
     /// Has a node, up or down, give away everything and leave the cluster for good.
-    record EvictNode(String node) implements Command {}
+    record EvictNode(String node) implements OfNode {}
 
     /// An operator does not expect a node that is down back soon: its replicas are to be made anew at once.
-    record WriteOffNode(String node) implements Command {}
+    record WriteOffNode(String node) implements OfNode {}
 
     /// Receives mail for a domain.
-    record AddDomain(String name) implements Command {}
+    record AddDomain(String name) implements OfDirectory {}
 
     /// Sets a domain's `postmaster`, see [DirectoryImage.Domain].
-    record SetDomainProperty(String name, String property, String value) implements Command {}
+    record SetDomainProperty(String name, String property, String value) implements OfDirectory {}
 
     /// Receives none any more; refused while it has users or aliases.
-    record RemoveDomain(String name) implements Command {}
+    record RemoveDomain(String name) implements OfDirectory {}
 
     /// Adds a user.
     ///
@@ -191,10 +211,10 @@ public sealed interface Command {
     ///     it as `virtual-server`
     /// @param quotaBytes 0 for none
     record AddUser(String address, String passwordHash, Optional<String> virtualServer, long quotaBytes)
-            implements Command {}
+            implements OfDirectory {}
 
     /// Adds many users, or none of them if one is refused.
-    record AddUsers(List<AddUser> users) implements Command {}
+    record AddUsers(List<AddUser> users) implements OfDirectory {}
 
     /// What becomes of the mail of a user who is removed.
     enum Remains {
@@ -215,7 +235,7 @@ public sealed interface Command {
             String address,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Remains> mail,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String heir)
-            implements Command {
+            implements OfDirectory {
         public RemoveUser {
             mail = mail == null ? Optional.empty() : mail; // from a release that knew no choice
             heir = heir == null ? "" : heir;
@@ -231,47 +251,47 @@ public sealed interface Command {
     ///
     /// @param name the address, or the name under which the mail lies
     /// @param as another address; `""` for the one of before
-    record RestoreUser(String name, String as) implements Command {}
+    record RestoreUser(String name, String as) implements OfDirectory {}
 
     /// The owner of a virtual server has deleted or handed over the mail of a removed user.
     ///
     /// @param failure why that cannot be; `""` if it is done
-    record ReportSettled(String storeName, String failure) implements Command {}
+    record ReportSettled(String storeName, String failure) implements Internal {}
 
     /// Replaces a user's password.
-    record SetPassword(String address, String passwordHash) implements Command {}
+    record SetPassword(String address, String passwordHash) implements OfDirectory {}
 
     /// Lets a user in or keeps the user out.
-    record SetEnabled(String address, boolean enabled) implements Command {}
+    record SetEnabled(String address, boolean enabled) implements OfDirectory {}
 
     /// Sets a user's quota; 0 for none.
-    record SetQuota(String address, long quotaBytes) implements Command {}
+    record SetQuota(String address, long quotaBytes) implements OfDirectory {}
 
     /// Adds another address for users.
-    record AddAlias(String address, List<String> targets) implements Command {}
+    record AddAlias(String address, List<String> targets) implements OfDirectory {}
 
     /// The same, in place of one of that address if there is one.
-    record SetAlias(String address, List<String> targets) implements Command {}
+    record SetAlias(String address, List<String> targets) implements OfDirectory {}
 
     /// Removes an alias.
-    record RemoveAlias(String address) implements Command {}
+    record RemoveAlias(String address) implements OfDirectory {}
 
     /// Sets a property of the cluster as a whole: `validate-every`, `vendor`, `outgoing`. See [ClusterSettings].
     record SetClusterProperty(String property, String value) implements Command {}
 
     /// The node of the coordinator has validated the cluster on schedule.
-    record NoteValidation(ClusterSettings.Validation found) implements Command {}
+    record NoteValidation(ClusterSettings.Validation found) implements Internal {}
 
     /// Has a front end take no more clients.
     ///
     /// @param seconds after which those whom it has are sent away
-    record DrainFrontEnd(String frontEnd, long seconds) implements Command {}
+    record DrainFrontEnd(String frontEnd, long seconds) implements OfFrontEnd {}
 
     /// Has it take clients again.
-    record ResumeFrontEnd(String frontEnd) implements Command {}
+    record ResumeFrontEnd(String frontEnd) implements OfFrontEnd {}
 
     /// Sets a front end's `weight`: how many of the public addresses it is to hold, compared with others.
-    record SetFrontEndProperty(String frontEnd, String property, String value) implements Command {}
+    record SetFrontEndProperty(String frontEnd, String property, String value) implements OfFrontEnd {}
 
     /// A command that may be repeated by whoever did not hear the answer: it is carried out once.
     ///
@@ -282,52 +302,15 @@ public sealed interface Command {
     default Origin origin() {
         return switch (this) {
             case Tick _, CreateCluster _, NoteCertificates _ -> Origin.NOBODY;
-            case RejoinNode _,
-                    ReportLost _,
-                    GiveUpMove _,
-                    ReportUnable _,
-                    ReportPutAside _,
-                    DeclareTypes _,
-                    ReportSettled _,
-                    NoteValidation _ -> Origin.NODE;
-            case Move _,
-                    MoveReplica _,
-                    CreateGroup _,
-                    DeleteGroup _,
-                    SetGroupWanted _,
-                    AddPossibleOwner _,
-                    RemovePossibleOwner _,
-                    SetNodeDuty _,
-                    AddNode _,
-                    EvictNode _,
-                    WriteOffNode _ -> Origin.PLACING_OPERATOR;
-            case SetClusterProperty _,
-                    RenameGroup _,
-                    SetGroupProperty _,
-                    SetResourceWanted _,
-                    SetResourceProperty _,
-                    FailResource _,
-                    AddDependency _,
-                    RemoveDependency _,
-                    CreateResource _,
-                    DeleteResource _,
-                    RenameResource _,
-                    AddDomain _,
-                    RemoveDomain _,
-                    AddUser _,
-                    AddUsers _,
-                    RemoveUser _,
-                    RestoreUser _,
-                    SetPassword _,
-                    SetEnabled _,
-                    SetQuota _,
-                    AddAlias _,
-                    SetAlias _,
-                    SetDomainProperty _,
-                    RemoveAlias _,
-                    DrainFrontEnd _,
-                    ResumeFrontEnd _,
-                    SetFrontEndProperty _ -> Origin.OPERATOR;
+            case RejoinNode _, ReportLost _, GiveUpMove _, ReportUnable _, ReportPutAside _ -> Origin.NODE;
+            case DeclareTypes _, ReportSettled _, NoteValidation _ -> Origin.NODE;
+            case Move _, MoveReplica _, CreateGroup _, DeleteGroup _, SetGroupWanted _ -> Origin.PLACING_OPERATOR;
+            case AddPossibleOwner _, RemovePossibleOwner _, SetNodeDuty _, AddNode _ -> Origin.PLACING_OPERATOR;
+            case EvictNode _, WriteOffNode _ -> Origin.PLACING_OPERATOR;
+            case RenameGroup _, SetGroupProperty _, SetResourceWanted _, SetResourceProperty _ -> Origin.OPERATOR;
+            case FailResource _, AddDependency _, RemoveDependency _, CreateResource _ -> Origin.OPERATOR;
+            case DeleteResource _, RenameResource _, SetClusterProperty _, OfDirectory _ -> Origin.OPERATOR;
+            case OfFrontEnd _ -> Origin.OPERATOR;
             case Request request -> request.command().origin();
             case Family family -> family.givenBy();
         };

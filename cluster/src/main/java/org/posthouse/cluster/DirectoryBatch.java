@@ -10,6 +10,8 @@ import org.posthouse.cluster.DirectoryImage.User;
 /// Decides many commands about users, aliases and forwards, each after those before it, without copying all users
 /// for each.
 public final class DirectoryBatch {
+    private static final Decision OTHER = Coordinator.refused("a batch changes only users, aliases and forwards");
+
     private final SortedMap<String, User> users;
     private final SortedMap<String, DirectoryImage.Alias> aliases;
     /// A view of the two maps above, which never leaves this class.
@@ -46,7 +48,16 @@ public final class DirectoryBatch {
                     case Command.SetAlias c -> AliasDecisions.add(draft, c.address(), c.targets(), true);
                     case AddressingCommand.SetForward c -> AddressingDecisions.setForward(draft, c.forward());
                     case AddressingCommand.RemoveForward c -> AddressingDecisions.removeForward(draft, c.address());
-                    default -> Coordinator.refused("a batch changes only users, aliases and forwards");
+                    case Command.AddDomain _, Command.SetDomainProperty _, Command.RemoveDomain _ -> OTHER;
+                    case Command.AddUsers _, Command.RemoveUser _, Command.RestoreUser _ -> OTHER;
+                    case Command.RemoveAlias _, AddressingCommand.AddList _, AddressingCommand.SetList _ -> OTHER;
+                    case AddressingCommand.ChangeMembers _, AddressingCommand.RemoveList _ -> OTHER;
+                    case AddressingCommand.SetHourlyLimit _, AddressingCommand.ReportHourlyLimit _ -> OTHER;
+                    case Command.Internal _, Command.OfGroup _, Command.OfResource _, Command.OfNode _ -> OTHER;
+                    case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;
+                    case AccessCommand _, AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> OTHER;
+                    case PublicAddressCommand _, RestoreCommand _, ScanCommand _, UpdateRegistry _ -> OTHER;
+                    case UserImportCommand _ -> OTHER;
                 };
         decision.events().forEach(this::note);
         return decision.reply().accepted() ? "" : decision.reply().message();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What happened: the only thing that the cluster group's log holds. Applied without deciding anything.
+/// What happened: the only thing that the cluster group's log holds. Applied without deciding anything. A new event
+/// joins a [Family], and the compiler names each switch that has to say something of it.
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "event")
 public sealed interface Event {
 
-    /// Events of one topic, with all that is to be said of them in a file of their own. They name no virtual server,
-    /// or else [GroupNames] has to know them.
+    /// Events of one topic, with all that is to be said of them in a file of their own.
     sealed interface Family extends Event
             permits AccessEvent,
                     AcmeChanged,
@@ -384,6 +384,26 @@ public sealed interface Event {
             case MoveEnded _, StateChanged _, GroupWanted _, FailoverCounted _, FailoversForgotten _ -> 1;
             case FeatureLevelRaised _, NodeDutySet _, DomainAdded _, DomainRemoved _, UserRemoved _ -> 1;
             case AliasRemoved _, Answered _ -> 1;
+        };
+    }
+
+    /// The resources that it gives to a virtual server, or changes.
+    default List<VirtualServer.Resource> resourcesPut() {
+        return switch (this) {
+            case GroupCreated e -> List.copyOf(e.server().resources().values());
+            case ResourceCreated e -> List.of(e.resource());
+            case ResourcePut e -> List.of(e.resource());
+            case ResourceDeleted _, ResourceRenamed _, ClusterCreated _, Recovered _, FeatureLevelRaised _ -> List.of();
+            case ClusterPropertySet _, Validated _, Answered _, NodeAdded _, NodeEvicted _ -> List.of();
+            case NodeCertified _, NodeUp _, NodeDown _, NodeWrittenOff _, NodeReincarnated _ -> List.of();
+            case NodeDutySet _, TypesDeclared _, ReplicaLost _, ReplicaFound _, ReplicaChangeStarted _ -> List.of();
+            case ReplicaPromoted _, ReplicaChangeDone _, ReplicaChangeAbandoned _, ReplicasSwapped _ -> List.of();
+            case RemainsPutAside _, OpenRecorded _, Permitted _, MoveStarted _, MoveEnded _ -> List.of();
+            case StateChanged _, GroupDeleted _, GroupRenamed _, GroupWanted _, GroupPolicySet _ -> List.of();
+            case FailoverCounted _, FailoversForgotten _, OfDisk _, OfDirectory _, OfFrontEnd _ -> List.of();
+            case AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _, MailPropertySet _ -> List.of();
+            case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _ -> List.of();
+            case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _ -> List.of();
         };
     }
 

@@ -134,19 +134,21 @@ final class GroupNames {
             case Command.Request c -> new Command.Request(c.id(), named(c.command()));
             case Command.RejoinNode _, Command.ReportPutAside _, Command.ReportSettled _ -> command;
             case Command.DeclareTypes _, Command.NoteCertificates _, Command.NoteValidation _ -> command;
-            case Command.CreateCluster _, Command.Family _ -> command;
+            case Command.CreateCluster _ -> command;
+            // Where nodes give these, they name no virtual server.
+            case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
+            case PublicAddressCommand _, UserImportCommand _, UpdateRegistry _ -> command;
+            case ScanCommand.AddScanRule _, ScanCommand.RemoveScanRule _, ScanCommand.ReportEngine _ -> command;
+            // An LDAP entry names its virtual server as operators do.
+            case ProviderCommand.SetLdap _, ProviderCommand.SetOidc _, ProviderCommand.SyncLdapUsers _ -> command;
+            case ProviderCommand.CacheLdapPassword _, ProviderCommand.ForgetLdapPassword _ -> command;
+            case ProviderCommand.NoteOidcKeys _, ProviderCommand.NoteProviderProblem _ -> command;
+            // A restore names the virtual server as operators do, and users' rows stay as the backup has them.
+            case RestoreCommand.RestoreSettings _, RestoreCommand.RestoreDirectory _ -> command;
+            case RestoreCommand.RestoreResources _ -> command;
             // Operators use their own names.
-            case Command.Move _, Command.MoveReplica _, Command.CreateGroup _, Command.DeleteGroup _ -> command;
-            case Command.SetGroupWanted _, Command.AddPossibleOwner _, Command.RemovePossibleOwner _ -> command;
-            case Command.SetNodeDuty _, Command.AddNode _, Command.EvictNode _, Command.WriteOffNode _ -> command;
-            case Command.SetClusterProperty _, Command.RenameGroup _, Command.SetGroupProperty _ -> command;
-            case Command.SetResourceWanted _, Command.SetResourceProperty _, Command.FailResource _ -> command;
-            case Command.AddDependency _, Command.RemoveDependency _, Command.CreateResource _ -> command;
-            case Command.DeleteResource _, Command.RenameResource _, Command.AddDomain _ -> command;
-            case Command.RemoveDomain _, Command.AddUser _, Command.AddUsers _, Command.RemoveUser _ -> command;
-            case Command.RestoreUser _, Command.SetPassword _, Command.SetEnabled _, Command.SetQuota _ -> command;
-            case Command.AddAlias _, Command.SetAlias _, Command.SetDomainProperty _, Command.RemoveAlias _ -> command;
-            case Command.DrainFrontEnd _, Command.ResumeFrontEnd _, Command.SetFrontEndProperty _ -> command;
+            case Command.OfGroup _, Command.OfResource _, Command.OfNode _, Command.OfFrontEnd _ -> command;
+            case Command.OfDirectory _, Command.SetClusterProperty _ -> command;
         };
     }
 
@@ -230,7 +232,12 @@ final class GroupNames {
             case Event.DomainAdded _, Event.DomainRemoved _, Event.UserRemoved _, Event.RemovedGone _ -> event;
             case Event.AliasPut _, Event.AliasRemoved _, Event.DomainSet _ -> event;
             case Event.ClusterPropertySet _, Event.Validated _ -> event;
-            case Event.OfFrontEnd _, Event.Family _ -> event;
+            case Event.OfFrontEnd _, AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _ -> event;
+            case MailPropertySet _, PublicAddressEvent _, RegistryUpdated _ -> event;
+            // An engine is known by a number; its name is only for the history.
+            case ScanEvent.ScanRulesSet _, ScanEvent.EngineReported _ -> event;
+            // A backup has storage groups' names.
+            case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _ -> event;
         };
     }
 

@@ -29,7 +29,9 @@ public sealed interface MailFlowEvent extends Event.Family {
 
     @Override
     default int level() {
-        return MailFlow.LEVEL;
+        return switch (this) {
+            case ConnectorPut _, ConnectorRemoved _, DomainKeysSet _, SrsSecretSet _ -> MailFlow.LEVEL;
+        };
     }
 
     @Override

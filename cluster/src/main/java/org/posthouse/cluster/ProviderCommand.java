@@ -43,7 +43,10 @@ public sealed interface ProviderCommand extends Command.Family {
 
     @Override
     default Origin givenBy() {
-        return this instanceof Reading ? Origin.NODE : Origin.OPERATOR;
+        return switch (this) {
+            case SetLdap _, SetOidc _ -> Origin.OPERATOR;
+            case Reading _ -> Origin.NODE;
+        };
     }
 
     @Override

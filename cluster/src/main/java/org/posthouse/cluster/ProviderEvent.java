@@ -60,7 +60,9 @@ public sealed interface ProviderEvent extends Event.Family {
 
     @Override
     default int level() {
-        return Providers.LEVEL;
+        return switch (this) {
+            case LdapSet _, LdapUsersPut _, OidcSet _, OidcKeysLoaded _, ProviderProblemNoted _ -> Providers.LEVEL;
+        };
     }
 
     @Override

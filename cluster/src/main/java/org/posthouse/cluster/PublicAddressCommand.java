@@ -20,7 +20,10 @@ public sealed interface PublicAddressCommand extends Command.Family {
 
     @Override
     default Origin givenBy() {
-        return Origin.OPERATOR;
+        return switch (this) {
+            case AddPublicAddress _, RemovePublicAddress _, MovePublicAddress _ -> Origin.OPERATOR;
+            case SetPublicAddressProperty _ -> Origin.OPERATOR;
+        };
     }
 
     @Override

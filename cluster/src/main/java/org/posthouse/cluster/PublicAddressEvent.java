@@ -22,7 +22,10 @@ public sealed interface PublicAddressEvent extends Event.Family {
 
     @Override
     default int level() {
-        return PublicAddresses.LEVEL;
+        return switch (this) {
+            case PublicAddressAdded _, PublicAddressRemoved _, PublicAddressGiven _ -> PublicAddresses.LEVEL;
+            case PublicAddressProven _, PublicAddressPolicySet _ -> PublicAddresses.LEVEL;
+        };
     }
 
     @Override

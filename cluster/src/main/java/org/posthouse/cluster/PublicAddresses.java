@@ -1,6 +1,5 @@
 package org.posthouse.cluster;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -119,17 +118,8 @@ public final class PublicAddresses {
         if (image.frontEnds().addresses().isEmpty()) {
             return Optional.empty();
         }
-        List<VirtualServer.Resource> concerned = new ArrayList<>();
-        for (Event event : events) {
-            switch (event) {
-                case Event.GroupCreated e ->
-                    concerned.addAll(e.server().resources().values());
-                case Event.ResourceCreated e -> concerned.add(e.resource());
-                case Event.ResourcePut e -> concerned.add(e.resource());
-                default -> {}
-            }
-        }
-        return concerned.stream()
+        return events.stream()
+                .flatMap(event -> event.resourcesPut().stream())
                 .flatMap(resource -> of(resource).stream())
                 .filter(address -> image.frontEnds().addresses().containsKey(address))
                 .findFirst()

@@ -11,8 +11,10 @@ import java.util.TreeMap;
 /// repeated. What belongs to machines (nodes, their certificates, addresses, ports) stays as it is here.
 public sealed interface RestoreCommand extends Command.Family {
     @Override
-    default Command.Origin givenBy() {
-        return Command.Origin.NODE;
+    default Origin givenBy() {
+        return switch (this) {
+            case RestoreSettings _, RestoreDirectory _, RestoreResources _ -> Origin.NODE;
+        };
     }
 
     /// The first step.

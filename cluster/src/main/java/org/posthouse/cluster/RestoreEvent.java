@@ -12,7 +12,9 @@ import java.util.function.Predicate;
 public sealed interface RestoreEvent extends Event.Family {
     @Override
     default int level() {
-        return Registry.LEVEL;
+        return switch (this) {
+            case SettingsRestored _, DirectoryRestored _ -> Registry.LEVEL;
+        };
     }
 
     /// @param version of the saved image. The new one is far above it, since users' names in the store and the

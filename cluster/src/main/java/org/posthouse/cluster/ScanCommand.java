@@ -20,8 +20,11 @@ public sealed interface ScanCommand extends Command.Family {
     record ReportEngine(long made, EngineHealth health) implements ScanCommand {}
 
     @Override
-    default Command.Origin givenBy() {
-        return this instanceof ReportEngine ? Command.Origin.NODE : Command.Origin.OPERATOR;
+    default Origin givenBy() {
+        return switch (this) {
+            case AddScanRule _, RemoveScanRule _ -> Origin.OPERATOR;
+            case ReportEngine _ -> Origin.NODE;
+        };
     }
 
     @Override

@@ -14,7 +14,9 @@ public sealed interface ScanEvent extends Event.Family {
 
     @Override
     default int level() {
-        return MailProperty.SCANNING_LEVEL;
+        return switch (this) {
+            case ScanRulesSet _, EngineReported _ -> MailProperty.SCANNING_LEVEL;
+        };
     }
 
     @Override

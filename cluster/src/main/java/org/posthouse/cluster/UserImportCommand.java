@@ -16,7 +16,10 @@ public sealed interface UserImportCommand extends Command.Family {
 
     @Override
     default Origin givenBy() {
-        return this instanceof RenewPassword ? Origin.NODE : Origin.OPERATOR;
+        return switch (this) {
+            case ChangeDirectory _ -> Origin.OPERATOR;
+            case RenewPassword _ -> Origin.NODE;
+        };
     }
 
     @Override

@@ -25,7 +25,11 @@ record ReaderLimits(PublicFolders folders, String reader) {
             case Action.Delete delete -> named(delete.user(), delete.name()).ifPresent(ReaderLimits::delete);
             case Action.Annotate annotate
             when folders.byId(annotate.mailboxId()).isPresent() -> annotate(annotate);
-            default -> {}
+            case Action.Create _, Action.Rename _, Action.Annotate _ -> {} // of other folders
+            case Action.OfDelivery<?> _, Action.StoreFlags _, Action.Expunge _, Action.Remove _ -> {}
+            case Action.ClaimRecent _, Action.Subscribe _, Action.SetAcl _, Action.MakeUrlKey _ -> {}
+            case Action.DropUrlKeys _, Action.OfAccounts<?> _, Action.Remember _, Action.Forget _ -> {}
+            case Action.AsReader<?> _ -> {}
         }
     }
 

@@ -186,7 +186,9 @@ final class ReaderStore extends ForwardingStore {
                     case Action.Replace replace -> replace.with().user().equals(Mailbox.PUBLIC);
                     case Action.Copy copy -> isPublic(copy.mailboxId()) || isPublic(copy.toMailboxId());
                     case Action.Move move -> isPublic(move.mailboxId()) || isPublic(move.toMailboxId());
-                    default -> false;
+                    case Action.OfDelivery<?> _, Action.Expunge _, Action.Remove _, Action.ClaimRecent _ -> false;
+                    case Action.OfMailboxes<?> _, Action.OfAccounts<?> _, Action.Remember _, Action.Forget _ -> false;
+                    case Action.AsReader<?> _ -> false;
                 };
         new ReaderLimits(new PublicFolders(store), reader).check(action);
         return store.execute(command, marks ? new Action.AsReader<>(reader, action) : action, deadline);

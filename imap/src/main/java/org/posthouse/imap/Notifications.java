@@ -204,7 +204,9 @@ final class Notifications {
             }
             case Action.Copy copy -> ownCopies(copy.toMailboxId(), (Action.Copied) result);
             case Action.Move move -> ownCopies(move.toMailboxId(), (Action.Copied) result);
-            default -> {}
+            case Action.OfDelivery<?> _, Action.StoreFlags _, Action.Expunge _, Action.Remove _ -> {}
+            case Action.ClaimRecent _, Action.SetAcl _, Action.MakeUrlKey _, Action.DropUrlKeys _ -> {}
+            case Action.OfAccounts<?> _, Action.Remember _, Action.Forget _, Action.AsReader<?> _ -> {}
         }
     }
 

@@ -11,13 +11,26 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
 
 /// One user action: one deciding log entry. `R` is its result. The owner resolves what the client said (sequence
-/// numbers, names) before; apply checks only what may have changed since.
+/// numbers, names) before; apply checks only what may have changed since. A new action joins a topic, and the
+/// compiler names each switch that has to say something of it.
 public sealed interface Action<R> {
+
+    /// Mail comes in, or goes on from the transport queue.
+    sealed interface OfDelivery<R> extends Action<R> {}
+
+    /// A client changes the messages of a mailbox.
+    sealed interface OfMessages<R> extends Action<R> {}
+
+    /// A client changes mailboxes, or what is said of them.
+    sealed interface OfMailboxes<R> extends Action<R> {}
+
+    /// The cluster or an operator changes users' mail; no client's command does.
+    sealed interface OfAccounts<R> extends Action<R> {}
 
     /// Delivers one message to mailboxes of this group, all or nothing, each at most once by
     /// (delivery id, mailbox). Creates a user's INBOX if this is the first entry that names the user.
     record Deliver(String deliveryId, List<Target> targets, NewBody body, Stamp stamp, Likeness likeness)
-            implements Action<Delivered> {
+            implements OfDelivery<Delivered> {
         /// One whose client is not expected to repeat it by itself.
         public Deliver(String deliveryId, List<Target> targets, NewBody body, Stamp stamp) {
             this(deliveryId, targets, body, stamp, Likeness.NONE);
@@ -38,7 +51,7 @@ public sealed interface Action<R> {
     }
 
     /// Clients have heard the answers to deliveries: what is like them from now on is no repeat.
-    record Heard(List<Answered> answers) implements Action<Done> {}
+    record Heard(List<Answered> answers) implements OfDelivery<Done> {}
 
     /// One delivery to one mailbox.
     ///
@@ -52,7 +65,7 @@ public sealed interface Action<R> {
     ///     for `onward`
     /// @param sender of the envelope, `""` for none
     record Enqueue(Deliver local, String sender, List<Onward> onward, Attributes attributes)
-            implements Action<Delivered> {
+            implements OfDelivery<Delivered> {
         /// One without attributes.
         public Enqueue(Deliver local, String sender, List<Onward> onward) {
             this(local, sender, onward, Attributes.NONE);
@@ -75,7 +88,7 @@ public sealed interface Action<R> {
     ///
     /// @param number of [Queued]
     /// @param notice tells the sender who does not get it
-    record Passed(long number, List<String> users, Optional<Enqueue> notice) implements Action<Done> {}
+    record Passed(long number, List<String> users, Optional<Enqueue> notice) implements OfDelivery<Done> {}
 
     /// Notes something of a message in the transport queue. Nothing if that has gone, or it was noted before: then
     /// the notice does not go out again either. `OVERLOADED` as long as a node has an earlier release.
@@ -83,7 +96,7 @@ public sealed interface Action<R> {
     /// @param number of [Queued]
     /// @param users whom it concerns, of those for whom the message waits; for [Noted#ASKED] and [Noted#ANSWERED]
     /// @param notice for the sender
-    record Note(long number, Noted what, List<String> users, Optional<Enqueue> notice) implements Action<Done> {}
+    record Note(long number, Noted what, List<String> users, Optional<Enqueue> notice) implements OfDelivery<Done> {}
 
     /// Keeps small texts for a service, so that the next owner has them too ([Memos]). Who writes a table
     /// bounds it and clears it. `OVERLOADED` as long as a node has an earlier release.
@@ -136,7 +149,7 @@ public sealed interface Action<R> {
     }
 
     /// APPEND and MULTIAPPEND: all or nothing.
-    record Append(String user, String mailbox, List<NewMessage> messages) implements Action<Appended> {}
+    record Append(String user, String mailbox, List<NewMessage> messages) implements OfMessages<Appended> {}
 
     /// One message of an append.
     record NewMessage(NewBody body, Flags flags, Stamp stamp) {}
@@ -151,7 +164,7 @@ public sealed interface Action<R> {
             List<Piece> pieces,
             List<ImportMessage> messages,
             SortedMap<String, String> memos)
-            implements Action<Appended> {}
+            implements OfAccounts<Appended> {}
 
     /// Where an import goes; made with its parents if it is missing. `""`, false and 0 leave things as they are.
     ///
@@ -231,7 +244,7 @@ public sealed interface Action<R> {
     record MessageRef(long mailboxId, long uid) {}
 
     /// A step of a restore from backup. From feature level 12 on.
-    record Restore(RestoreStep step) implements Action<Done> {}
+    record Restore(RestoreStep step) implements OfAccounts<Done> {}
 
     /// Some bytes of a [NewBody.Staged].
     record Piece(long stagedId, long offset, NewBody.Inline bytes) {}
@@ -240,7 +253,7 @@ public sealed interface Action<R> {
     record Appended(long mailboxId, long uidValidity, UidSet uids) {}
 
     /// REPLACE (RFC 8508): the one message of `with` comes, that with the UID goes; `GONE` if it went meanwhile.
-    record Replace(long mailboxId, long uid, Append with) implements Action<Appended> {}
+    record Replace(long mailboxId, long uid, Append with) implements OfMessages<Appended> {}
 
     /// STORE, and the `\Seen` of a FETCH.
     ///
@@ -249,7 +262,7 @@ public sealed interface Action<R> {
     /// @param rights only flags that these cover are changed (RFC 4314 section 4)
     record StoreFlags(
             long mailboxId, UidSet uids, Change change, Flags flags, OptionalLong unchangedSince, Rights rights)
-            implements Action<Stored> {
+            implements OfMessages<Stored> {
         /// By somebody who may change every flag.
         public StoreFlags(long mailboxId, UidSet uids, Change change, Flags flags, OptionalLong unchangedSince) {
             this(mailboxId, uids, change, flags, unchangedSince, Rights.ALL);
@@ -275,7 +288,7 @@ public sealed interface Action<R> {
     /// COPY: all or nothing; `GONE` if a source message went meanwhile.
     ///
     /// @param rights in the target: flags that these do not cover are left behind (RFC 4314 section 4)
-    record Copy(long mailboxId, UidSet uids, long toMailboxId, Rights rights) implements Action<Copied> {
+    record Copy(long mailboxId, UidSet uids, long toMailboxId, Rights rights) implements OfMessages<Copied> {
         /// By somebody who may set every flag there.
         public Copy(long mailboxId, UidSet uids, long toMailboxId) {
             this(mailboxId, uids, toMailboxId, Rights.ALL);
@@ -285,7 +298,7 @@ public sealed interface Action<R> {
     /// MOVE: those still there.
     ///
     /// @param rights as for [Copy]
-    record Move(long mailboxId, UidSet uids, long toMailboxId, Rights rights) implements Action<Copied> {
+    record Move(long mailboxId, UidSet uids, long toMailboxId, Rights rights) implements OfMessages<Copied> {
         /// By somebody who may set every flag there.
         public Move(long mailboxId, UidSet uids, long toMailboxId) {
             this(mailboxId, uids, toMailboxId, Rights.ALL);
@@ -296,13 +309,13 @@ public sealed interface Action<R> {
     record Copied(long uidValidity, List<Long> from, List<Long> to) {}
 
     /// EXPUNGE: those of the set that are still there and `\Deleted`.
-    record Expunge(long mailboxId, UidSet uids) implements Action<Expunged> {}
+    record Expunge(long mailboxId, UidSet uids) implements OfMessages<Expunged> {}
 
     /// POP3's QUIT: those of the set that are still there go, whatever their flags. `OVERLOADED` as long as a node has
     /// an earlier release.
     ///
     /// @param recoverable whether their user may undelete them
-    record Remove(long mailboxId, UidSet uids, boolean recoverable) implements Action<Expunged> {
+    record Remove(long mailboxId, UidSet uids, boolean recoverable) implements OfMessages<Expunged> {
         /// In one action.
         public static final int MESSAGES_MAX = Limits.ACTION_MESSAGES_MAX;
 
@@ -317,46 +330,46 @@ public sealed interface Action<R> {
     /// @param into a mailbox, made if it is missing; `""` for the one that they were in
     /// @param quotaBytes 0 for none
     record Undelete(String user, long deletion, UidSet uids, String into, long quotaBytes)
-            implements Action<Appended> {}
+            implements OfAccounts<Appended> {}
 
     /// Lets deleted mail expire ([Retention]).
     ///
     /// @param deletions their users, by their numbers
-    record Purge(SortedMap<Long, String> deletions) implements Action<Done> {}
+    record Purge(SortedMap<Long, String> deletions) implements OfAccounts<Done> {}
 
     /// What went.
     record Expunged(long modSeq, UidSet uids) {}
 
     /// CREATE, with missing parents, each with the access control list of the one above it (RFC 4314 section 3). A name
     /// that exists is `MAILBOX_EXISTS`.
-    record Create(String user, String name, String specialUse) implements Action<Created> {}
+    record Create(String user, String name, String specialUse) implements OfMailboxes<Created> {}
 
     /// The new mailbox.
     record Created(long mailboxId, long uidValidity) {}
 
     /// DELETE. INBOX is `REFUSED`, a mailbox with children `HAS_CHILDREN`.
-    record Delete(String user, String name) implements Action<Done> {}
+    record Delete(String user, String name) implements OfMailboxes<Done> {}
 
     /// RENAME with children; of INBOX it moves the messages (RFC 3501 section 6.3.5).
-    record Rename(String user, String from, String to) implements Action<Done> {}
+    record Rename(String user, String from, String to) implements OfMailboxes<Done> {}
 
     /// SUBSCRIBE and UNSUBSCRIBE.
-    record Subscribe(String user, String name, boolean subscribed) implements Action<Done> {}
+    record Subscribe(String user, String name, boolean subscribed) implements OfMailboxes<Done> {}
 
     /// SETACL and DELETEACL (RFC 4314 sections 3.1 and 3.2).
     ///
     /// @param identifier as in [Acl#entries]
     /// @param change `REPLACE` with no rights removes the identifier
-    record SetAcl(long mailboxId, String identifier, Change change, Rights rights) implements Action<Done> {}
+    record SetAcl(long mailboxId, String identifier, Change change, Rights rights) implements OfMailboxes<Done> {}
 
     /// SETMETADATA (RFC 5464 section 4.3): all or nothing.
     ///
     /// @param mailboxId 0 for the server's
     /// @param user whose private entries are meant
-    record Annotate(long mailboxId, String user, List<Annotation> entries) implements Action<Done> {}
+    record Annotate(long mailboxId, String user, List<Annotation> entries) implements OfMailboxes<Done> {}
 
     /// SELECT takes the recent messages: the new first-recent UID becomes `uidNext`.
-    record ClaimRecent(long mailboxId) implements Action<RecentClaimed> {}
+    record ClaimRecent(long mailboxId) implements OfMessages<RecentClaimed> {}
 
     /// UIDs from here on are recent to the claiming session.
     record RecentClaimed(long firstRecent) {}
@@ -364,18 +377,18 @@ public sealed interface Action<R> {
     /// GENURLAUTH (RFC 4467): makes the user's access key of a mailbox unless there is one.
     ///
     /// @param key random, for the case that there is none
-    record MakeUrlKey(long mailboxId, String user, byte[] key) implements Action<UrlKey> {}
+    record MakeUrlKey(long mailboxId, String user, byte[] key) implements OfMailboxes<UrlKey> {}
 
     /// The key that counts.
     record UrlKey(byte[] key) {}
 
     /// RESETKEY: the user's access keys of these mailboxes go, and every URL made with them.
-    record DropUrlKeys(UidSet mailboxIds, String user) implements Action<Done> {}
+    record DropUrlKeys(UidSet mailboxIds, String user) implements OfMailboxes<Done> {}
 
     /// Names a user for the first time, so that its INBOX exists; nothing if it was named before.
     ///
     /// @param uses special uses of mailboxes that are made with it, by their names
-    record Welcome(String user, SortedMap<String, String> uses) implements Action<Created> {
+    record Welcome(String user, SortedMap<String, String> uses) implements OfAccounts<Created> {
         /// With INBOX alone.
         public Welcome(String user) {
             this(user, Collections.emptySortedMap());
@@ -385,14 +398,14 @@ public sealed interface Action<R> {
     /// Deletes all that a user has, mailboxes and what is said of the user elsewhere; nothing if there is nothing.
     ///
     /// @param user who does not come back
-    record DropUser(String user) implements Action<Done> {}
+    record DropUser(String user) implements OfAccounts<Done> {}
 
     /// Gives all mailboxes of a user to another; nothing if there are none.
     ///
     /// @param from who does not come back
     /// @param below name of a new mailbox of the other user, below which they are then; with a number behind it
     ///     where there is one of that name
-    record HandOver(String from, String to, String below) implements Action<Done> {}
+    record HandOver(String from, String to, String below) implements OfAccounts<Done> {}
 
     /// The front end needs a session's records no more.
     record Forget(UUID session) implements Action<Done> {}

@@ -342,7 +342,10 @@ final class ActionCodec {
             case Action.AsReader<?> as -> bodyBytes(as.action());
             case Action.Import batch ->
                 ImportActions.bodyBytes(batch) + FRAME_BYTES * batch.messages().size();
-            default -> 0;
+            case Action.Heard _, Action.Passed _, Action.Note _, Action.StoreFlags _, Action.Copy _, Action.Move _ -> 0;
+            case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.OfMailboxes<?> _ -> 0;
+            case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Undelete _, Action.Purge _ -> 0;
+            case Action.Restore _, Action.Remember _, Action.Forget _ -> 0;
         };
     }
 

@@ -280,7 +280,7 @@ public final class StorageGroup implements ReplicatedState {
                 gate.closed("a new generation has begun");
             }
             case Entry.Act act -> {
-                if (act.action() instanceof Action.SetAcl || act.action() instanceof Action.HandOver) {
+                if (ActionRules.changesAccess(act.action())) {
                     accessVersion.incrementAndGet();
                 }
             }

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.replication.ReplicatedLog;
@@ -262,16 +261,15 @@ public final class StoreService implements MailStore {
     public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
         Epoch epoch = gate.require();
         long endNanos = System.nanoTime() + deadline.toNanos();
-        refuseIfFull(action);
+        if (ActionRules.takesRoom(action)) {
+            space.require();
+        }
         raiseFirst(epoch, endNanos);
-        if ((action instanceof Action.Note && group.level() < Meta.LEVEL_OF_NOTES)
-                || (action instanceof Action.Remember && group.level() < Meta.LEVEL_OF_MEMOS)
-                || (action instanceof Action.Undelete && group.level() < Meta.LEVEL_OF_UNDELETE)
-                || (action instanceof Action.Remove && group.level() < Meta.LEVEL_OF_REMOVE)) {
+        if (group.level() < ActionRules.level(action)) {
             throw new StoreException(Kind.OVERLOADED, "some node has an earlier release, or had a moment ago");
         }
         if (!group.settings().uses().isEmpty()) {
-            newcomers(action).forEach(this::welcome);
+            ActionRules.newcomers(action).forEach(this::welcome);
         }
         if (action instanceof Action.ClaimRecent claim) {
             MailboxStatus status = reads.status(claim.mailboxId());
@@ -299,21 +297,6 @@ public final class StoreService implements MailStore {
         }
     }
 
-    /// Users whom an action may name for the first time.
-    private static Stream<String> newcomers(Action<?> action) {
-        return switch (action) {
-            case Action.Deliver deliver -> deliver.targets().stream().map(Action.Target::user);
-            case Action.Enqueue enqueue -> newcomers(enqueue.local());
-            case Action.Passed passed -> passed.notice().stream().flatMap(StoreService::newcomers);
-            case Action.Note note -> note.notice().stream().flatMap(StoreService::newcomers);
-            case Action.Append append -> Stream.of(append.user());
-            case Action.Import batch -> Stream.of(batch.user());
-            case Action.Create create -> Stream.of(create.user());
-            case Action.Subscribe subscribe -> Stream.of(subscribe.user());
-            default -> Stream.empty();
-        };
-    }
-
     @SuppressWarnings("unchecked")
     // Justification: apply answers each action with its own result type; Answer.decode cannot say so.
     private static <R> R result(Action<R> action, Object result) {
@@ -332,47 +315,14 @@ public final class StoreService implements MailStore {
         }
     }
 
-    private void refuseIfFull(Action<?> action) {
-        switch (action) {
-            case Action.AsReader<?> as -> refuseIfFull(as.action());
-            case Action.Deliver _,
-                    Action.Enqueue _,
-                    Action.Append _,
-                    Action.Import _,
-                    Action.Replace _,
-                    Action.Copy _,
-                    Action.Undelete _,
-                    Action.Create _,
-                    Action.Annotate _ -> space.require();
-            case Action.StoreFlags _,
-                    Action.Heard _,
-                    Action.Passed _,
-                    Action.Note _,
-                    Action.Remember _,
-                    Action.Remove _,
-                    Action.Purge _,
-                    Action.Move _,
-                    Action.Expunge _,
-                    Action.Delete _,
-                    Action.Rename _,
-                    Action.Subscribe _,
-                    Action.SetAcl _,
-                    Action.ClaimRecent _,
-                    Action.MakeUrlKey _,
-                    Action.DropUrlKeys _,
-                    Action.Welcome _,
-                    Action.DropUser _,
-                    Action.Restore _,
-                    Action.HandOver _,
-                    Action.Forget _ -> {}
-        }
-    }
-
     private Action<?> withExcessStaged(Action<?> action) {
         return switch (action) {
             case Action.Append append -> stageExcess(append);
             case Action.AsReader<?> as -> new Action.AsReader<>(as.reader(), withExcessStaged(as.action()));
-            default -> action;
+            case Action.OfDelivery<?> _, Action.Replace _, Action.StoreFlags _, Action.Copy _, Action.Move _ -> action;
+            case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.OfMailboxes<?> _ -> action;
+            case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Import _, Action.Undelete _ -> action;
+            case Action.Purge _, Action.Restore _, Action.Remember _, Action.Forget _ -> action;
         };
     }
 

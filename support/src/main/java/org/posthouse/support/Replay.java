@@ -147,12 +147,12 @@ public final class Replay {
 
     /// What a command was, without what may be secret in it.
     private static String upon(Command command) {
-        return switch (command) {
-            case Command.Tick tick ->
-                "a tick, having heard " + heard(tick.facts().nodes());
-            case Command.Request request -> upon(request.command());
-            default -> command.getClass().getSimpleName();
-        };
+        if (command instanceof Command.Request request) {
+            return upon(request.command());
+        }
+        return command instanceof Command.Tick tick
+                ? "a tick, having heard " + heard(tick.facts().nodes())
+                : command.getClass().getSimpleName();
     }
 
     private static String heard(SortedMap<String, Facts.Heard> nodes) {
