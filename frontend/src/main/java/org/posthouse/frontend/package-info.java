@@ -1,14 +1,15 @@
-/// The stateless relay between mail clients and virtual servers: it knows which node owns which virtual server,
-/// and brings each client there. It speaks `wire` to the nodes, never Ratis, and is no member of the cluster.
+/// The proxy between clients and virtual servers: it knows which node owns which, and brings each client there. It uses
+/// links to the nodes, never Raft, and is no member of the cluster. It also holds public addresses ([HeldAddresses]),
+/// relays HTTP to any node ([HttpRelay]), and connects to other mail servers for the nodes ([Tunnels]).
 ///
-/// On disk: nothing but spool files of large messages on their way, which are of no use after the process.
+/// **On disk**: only spool files of what is under way, which are of no use after the process.
 ///
-/// Promises: it listens from its start, with or without nodes, and holds clients for the times that
-/// docs/design/sessions.md gives. A route is taken only with a higher epoch, and what was begun under a lower one is
-/// ended. An IMAP session whose owner is lost ends with `* BYE [UNAVAILABLE]`, never in the middle of a response; an
-/// SMTP message that was received whole is repeated with one delivery id until an owner has answered for it, and
-/// so is a JMAP request.
+/// **Promises**:
+/// - It listens from its start, with or without nodes, and holds clients for the times in docs/design/sessions.md.
+/// - A route is taken only with a higher epoch.
+/// - When an owner is lost, an IMAP, POP3 or news session goes on at the next one, and a JMAP request is repeated
+///   there with the same id. SMTP is spoken here, by the module `smtp`.
 ///
-/// Read first: [org.posthouse.frontend.FrontEnd] (the process), [org.posthouse.frontend.Routes] (who owns what),
-/// [org.posthouse.frontend.SessionRelay] (a session), [org.posthouse.frontend.JmapRelay] (a JMAP request).
+/// **To read first**: [FrontEnd] (the process), [Routes] (who owns what), [SessionRelay] (a session), [JmapRelay] (a
+/// JMAP request).
 package org.posthouse.frontend;

@@ -15,11 +15,12 @@
 ///
 /// **Releases side by side** apply by the rules of the older one until the owner raises the level ([Meta#level]).
 ///
-/// **To read first**: [MailStore] and [Action] (what services use), [StorageGroup] (the replica and its crash
-/// rules), [Entry] and [ApplyEntry] (the log), [Work] and [MessageActions] (what an action does to the rows),
-/// [Gate] (who may), [StoreService] (how they meet), [Expiry] (how things age).
+/// **To read first**: [MailStore], its parts and [Action] (what services use), [StorageGroup] (the replica and its
+/// crash rules), [Entry] and [ApplyEntry] (the log), [Work] and [MessageActions] (what an action does to the rows),
+/// [Gate] (who may), [StoreService] (how they meet), [Expiry] (how things age). [OpenMessage] parses a stored message;
+/// [UserMail] and [StoreSnapshot] are what import, export and backup use.
 ///
-/// **In a test of another module** a store stands on testkit's log in three lines, open for use:
+/// **In a test of another module** a store stands on a log without disk in three lines, open for use:
 /// ```java
 /// StoreMemory memory = new StoreMemory(); // one for the process; close it last
 /// StorageGroup group = new StorageGroup(folder, memory, StoreSettings.defaults(), new Gate("n1.1"));

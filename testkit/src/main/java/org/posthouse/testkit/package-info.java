@@ -1,15 +1,13 @@
-/// What tests, benchmarks and fault campaigns share: fakes, mail clients, and the handling of real processes.
+/// What tests, benchmarks and fault campaigns share. It knows the product only from outside, and is no part of it.
 ///
-/// - [LocalLog]: a replicated log with one member and no disk.
-/// - [SmtpClient] (SMTP and LMTP), [ImapClient]: small, fast clients, strict about deadlines. They tell a refusal
-///   ([RefusedException]) from silence (any other `IOException`): after a refusal a message is not there, after
-///   silence it may be.
-/// - [Transcript]: a case of a protocol test, lines sent and lines expected, for any server.
-/// - [MarkedMessage]: a message that can be told from every other and shows damage.
-/// - [Dovecot]: a throw-away server that is not ours, to hold our clients and our figures against.
-/// - [Steps]: whether the work of a reader grows in proportion to what it reads.
-/// - [Processes], [FreePorts]: signals, memory and CPU time by process id; ports nobody listens on.
+/// - Clients: [SmtpClient], [ImapClient], [Pop3Client], [NntpClient]. They are strict about deadlines, and tell a
+///   refusal ([RefusedException]) from silence: after a refusal a message is not there, after silence it may be.
+/// - Clusters of real processes: [RunningCluster] and its kinds. [Processes] signals and measures them.
+/// - Other people's servers, thrown away afterwards: [Dovecot], [Postfix], [Exim], [Inn], [ScanDaemon], [Pebble],
+///   [SignedDns].
+/// - Fakes: [ScriptedServer], [ScriptedNames]; disks that fill up or hang: [SmallDisk], [LoopDisk].
+/// - For writing tests: [Transcript] (lines sent and expected), [MarkedMessage] (a message that shows damage), [Steps]
+///   (how work grows with its input), [Wait] (instead of a sleep).
 ///
-/// Nothing here is part of the product. Everything started here is ended here, by its process id.
-/// Read [SmtpClient] first.
+/// Everything started here is ended here, by its process id. Read [Transcript] and [RunningCluster] first.
 package org.posthouse.testkit;
