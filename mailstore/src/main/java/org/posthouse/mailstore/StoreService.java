@@ -261,7 +261,7 @@ public final class StoreService implements MailStore {
     public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
         Epoch epoch = gate.require();
         long endNanos = System.nanoTime() + deadline.toNanos();
-        if (ActionRules.takesRoom(action)) {
+        if (ActionRules.takesRoom(action) && !hasRoom() && !isRepeat(action)) {
             space.require();
         }
         raiseFirst(epoch, endNanos);
@@ -340,6 +340,17 @@ public final class StoreService implements MailStore {
             messages.add(new Action.NewMessage(body, message.flags(), message.stamp()));
         }
         return new Action.Append(append.user(), append.mailbox(), messages);
+    }
+
+    /// A delivery whose answer was lost with the last owner takes no more room, and must not be called refused.
+    private boolean isRepeat(Action<?> action) {
+        if (action instanceof Action.Enqueue queued) {
+            return deliveries().reached(0, queued.local().deliveryId());
+        }
+        return action instanceof Action.Deliver delivery
+                && delivery.targets().stream().allMatch(target -> mailbox(target.user(), target.mailbox())
+                        .filter(mailbox -> deliveries().reached(mailbox.id(), delivery.deliveryId()))
+                        .isPresent());
     }
 
     private NewBody stage(byte[] bytes) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -308,15 +309,22 @@ final class HousekeepingTest {
     }
 
     @Test
-    void aFullDiskRefusesNewMailButNotExpunge() throws IOException {
+    void aFullDiskRefusesNewMailButNeitherARepeatNorExpunge() throws IOException {
         open(StoreSettings.defaults());
-        at.deliver("a");
+        Action.Deliver first = StoreFixture.delivery("first", "a", "INBOX");
+        Action.Enqueue queued = new Action.Enqueue(
+                StoreFixture.delivery("queued", "q"), "ann@example.org", List.of(new Action.Onward("bob", "bob")));
+        at.run(first);
+        at.run(queued);
         long inbox = at.inbox().id();
         housekeeping.close();
         at.close();
         open(StoreSettings.defaults().withReserveBytes(Long.MAX_VALUE));
         assertThatThrownBy(() -> at.deliver("b")).isInstanceOfSatisfying(StoreException.class, e -> assertThat(e.kind())
                 .isEqualTo(Kind.FULL));
+        // A front end that lost the first answer must not be told that the message was refused.
+        assertThat(at.run(first).placed()).extracting(Action.Placed::came).containsExactly(Action.Came.REPEATED);
+        assertThat(at.run(queued).placed()).isEmpty();
         assertThat(at.store.health().orElseThrow()).contains("disk full");
         at.store(inbox, UidSet.of(1), Change.ADD, "\\Deleted");
         assertThat(at.run(new Action.Expunge(inbox, UidSet.of(1))).uids()).isEqualTo(UidSet.of(1));
