@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check-history",
         mixinStandardHelpOptions = true,
-        description = "Checks the history that 'faults soak' left, without a cluster or root. Exit codes: 0 everything"
+        description = "Checks the history that 'faults soak' left, without a cluster. Exit codes: 0 everything"
                 + " held, 1 something did not, 2 the file is no history.")
 final class CheckHistory implements Callable<Integer> {
     @Spec
