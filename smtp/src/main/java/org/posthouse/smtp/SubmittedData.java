@@ -4,26 +4,19 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.time.Duration;
 import org.posthouse.mail.Octets;
-import org.posthouse.wire.Duplex;
 
-/// Stands in for the client of a [Submitter]: says a message as it comes behind DATA, and hears nothing.
-final class SubmittedData extends InputStream implements Duplex {
+/// A [Submitter]'s message as a client says it behind DATA.
+final class SubmittedData extends InputStream {
     private static final int BLOCK_BYTES = 8 << 10;
     private static final int CR_LF = '\r' << 8 | '\n';
 
-    private final InetAddress client;
     private final InputStream message;
     private ByteArrayInputStream block = new ByteArrayInputStream(new byte[0]);
     private int lastTwo = CR_LF;
     private boolean over;
 
-    SubmittedData(InetAddress client, InputStream message) {
-        this.client = client;
+    SubmittedData(InputStream message) {
         this.message = message;
     }
 
@@ -60,40 +53,4 @@ final class SubmittedData extends InputStream implements Duplex {
         block = new ByteArrayInputStream(stuffed.toByteArray());
         return block;
     }
-
-    @Override
-    public InputStream input() {
-        return this;
-    }
-
-    @Override
-    public OutputStream output() {
-        return OutputStream.nullOutputStream();
-    }
-
-    @Override
-    public InetSocketAddress remote() {
-        return new InetSocketAddress(client, 0);
-    }
-
-    @Override
-    public boolean secure() {
-        return true;
-    }
-
-    @Override
-    public boolean offersTls() {
-        return false;
-    }
-
-    @Override
-    public Duplex startTls() throws IOException {
-        throw new IOException("TLS is in use already");
-    }
-
-    @Override
-    public void readTimeout(Duration timeout) {}
-
-    @Override
-    public void close() {}
 }

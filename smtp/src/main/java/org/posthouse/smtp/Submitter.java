@@ -2,7 +2,9 @@ package org.posthouse.smtp;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -21,6 +23,7 @@ import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.StreamDuplex;
 
 /// Submission for users who logged in by another protocol, on the owner of their mailboxes. It runs the very commands
 /// of SMTP, in two steps: whoever keeps what [#check] has found can repeat [#send] at the next owner, and the message
@@ -172,7 +175,11 @@ public final class Submitter {
 
     private SmtpSession session(Client client, SmtpServer.Surroundings surroundings, InputStream message) {
         SmtpSession session = new SmtpSession(
-                new SubmittedData(client.address(), message),
+                new StreamDuplex(
+                        new SubmittedData(message),
+                        OutputStream.nullOutputStream(),
+                        new InetSocketAddress(client.address(), 0),
+                        true),
                 SmtpRole.SUBMISSION,
                 reception,
                 new SmtpServer(options, throttle, surroundings));

@@ -7,11 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -19,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.posthouse.login.LoginThrottle;
-import org.posthouse.wire.Duplex;
+import org.posthouse.wire.StreamDuplex;
 
 /// Every command in every state, right and damaged: each line gets an answer that is one, nothing breaks, and no
 /// message is taken that nobody ended.
@@ -63,7 +58,10 @@ class SmtpFuzzTest {
             ByteArrayOutputStream heard = new ByteArrayOutputStream();
             String what = "seed " + seed;
             try {
-                server().serve(new Recorded(said, heard), role, reception);
+                server().serve(
+                                StreamDuplex.local(new ByteArrayInputStream(said.getBytes(ISO_8859_1)), heard, false),
+                                role,
+                                reception);
             } catch (EOFException e) {
                 // The client left inside a message.
                 assertThat(heard.toString(ISO_8859_1)).as(what).contains("354 ");
@@ -111,51 +109,5 @@ class SmtpFuzzTest {
             }
         }
         return said.toString();
-    }
-
-    private static final class Recorded implements Duplex {
-        private final InputStream in;
-        private final OutputStream out;
-
-        Recorded(String said, OutputStream heard) {
-            this.in = new ByteArrayInputStream(said.getBytes(ISO_8859_1));
-            this.out = heard;
-        }
-
-        @Override
-        public InputStream input() {
-            return in;
-        }
-
-        @Override
-        public OutputStream output() {
-            return out;
-        }
-
-        @Override
-        public InetSocketAddress remote() {
-            return new InetSocketAddress(InetAddress.getLoopbackAddress(), 12345);
-        }
-
-        @Override
-        public boolean secure() {
-            return false;
-        }
-
-        @Override
-        public boolean offersTls() {
-            return false;
-        }
-
-        @Override
-        public Duplex startTls() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void readTimeout(Duration timeout) {}
-
-        @Override
-        public void close() {}
     }
 }

@@ -7,10 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +16,7 @@ import org.posthouse.jmap.Sending;
 import org.posthouse.jmap.Writing;
 import org.posthouse.session.Login;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.StreamDuplex;
 
 /// Makes the requests of somebody who reads and writes, so that their code has run before a failover needs it.
 public final class JmapRehearsal {
@@ -79,40 +76,13 @@ public final class JmapRehearsal {
         String request = line + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer none\r\nConnection: close\r\n"
                 + "Idempotency-Key: " + UUID.randomUUID() + "\r\nContent-Type: application/json\r\n"
                 + "Content-Length: " + body.length() + "\r\n\r\n" + body;
-        Script script = new Script(new ByteArrayInputStream(request.getBytes(UTF_8)), new ByteArrayOutputStream());
+        ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        Duplex script = StreamDuplex.local(new ByteArrayInputStream(request.getBytes(UTF_8)), heard, true);
         service.serve(new JmapService.Arrival(script, served, () -> true));
-        String response = script.output().toString(UTF_8);
+        String response = heard.toString(UTF_8);
         if (!response.startsWith("HTTP/1.1 200")) {
             throw new IOException("a request has failed: " + response);
         }
         return json.readTree(response.substring(response.indexOf("\r\n\r\n")));
-    }
-
-    private record Script(InputStream input, ByteArrayOutputStream output) implements Duplex {
-        @Override
-        public InetSocketAddress remote() {
-            return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        }
-
-        @Override
-        public boolean secure() {
-            return true;
-        }
-
-        @Override
-        public boolean offersTls() {
-            return false;
-        }
-
-        @Override
-        public Duplex startTls() throws IOException {
-            throw new IOException("nobody is on the other side");
-        }
-
-        @Override
-        public void readTimeout(Duration timeout) {}
-
-        @Override
-        public void close() {}
     }
 }

@@ -43,7 +43,7 @@ class DeflateDuplexTest {
     };
 
     private DeflateDuplex duplex() {
-        return new DeflateDuplex(new FakeDuplex(InputStream.nullInputStream(), client), new byte[0]);
+        return new DeflateDuplex(StreamDuplex.local(InputStream.nullInputStream(), client, false), new byte[0]);
     }
 
     @Test

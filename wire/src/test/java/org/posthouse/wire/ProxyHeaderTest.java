@@ -34,7 +34,8 @@ class ProxyHeaderTest {
 
     private static Optional<InetSocketAddress> read(byte[] sent) throws IOException {
         rest = new ByteArrayInputStream(sent);
-        return ProxyHeader.read(new FakeDuplex(rest, OutputStream.nullOutputStream()), Duration.ofSeconds(10));
+        return ProxyHeader.read(
+                StreamDuplex.local(rest, OutputStream.nullOutputStream(), false), Duration.ofSeconds(10));
     }
 
     private static byte[] hex(String... parts) {
