@@ -64,9 +64,11 @@ final class Ids {
 
     /// The number in an email's id (`M`) or a thread's (`T`); 0, which none has, if it is no such id.
     static long number(char kind, String id) {
-        boolean fits = id.length() == 17
-                && id.charAt(0) == kind
-                && id.chars().skip(1).allMatch(c -> (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f'));
+        boolean fits = id.length() == 17 && id.charAt(0) == kind;
+        for (int at = 1; fits && at < 17; at++) {
+            char c = id.charAt(at);
+            fits = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+        }
         return fits ? HexFormat.fromHexDigitsToLong(id, 1, 17) : 0;
     }
 
@@ -83,6 +85,7 @@ final class Ids {
         long[] bodyIds = rows.stream().mapToLong(MessageRow::bodyId).toArray();
         Map<Long, Integer> checksums = checksums(store, bodyIds);
         List<Summarized> summaries = Summarized.of(store, bodyIds);
+        MessageDigest sha = sha256(); // making one takes longer than using it
         List<Numbers> all = new ArrayList<>(rows.size());
         for (int i = 0; i < rows.size(); i++) {
             MessageRow row = rows.get(i);
@@ -95,7 +98,7 @@ final class Ids {
                 requireLost(e);
             }
             long email = emailNumber(
-                    row.internalDateSeconds(), row.size(), checksums.getOrDefault(row.bodyId(), 0), messageId);
+                    sha, row.internalDateSeconds(), row.size(), checksums.getOrDefault(row.bodyId(), 0), messageId);
             all.add(new Numbers(email, thread == 0 ? email : thread));
         }
         return all;
@@ -109,13 +112,14 @@ final class Ids {
     }
 
     /// @param messageId the value of that field, `""` for none
-    static long emailNumber(long receivedAt, long size, int crc32c, String messageId) {
+    static long emailNumber(MessageDigest sha, long receivedAt, long size, int crc32c, String messageId) {
         byte[] facts = ByteBuffer.allocate(20)
                 .putLong(receivedAt)
                 .putLong(size)
                 .putInt(crc32c)
                 .array();
-        return hash(facts, Octets.bytes(messageId)).getLong() | 1;
+        sha.update(facts);
+        return ByteBuffer.wrap(sha.digest(Octets.bytes(messageId))).getLong() | 1;
     }
 
     /// Bodies that lie close together, as imported ones do, are looked up at once.

@@ -56,6 +56,6 @@ final class MessageSurvey extends OutputStream {
     /// The number that it has with this `receivedAt`, unless other content holds that.
     long emailNumber(long seconds) {
         String messageId = Objects.toString(header().first("Message-ID"), "");
-        return Ids.emailNumber(seconds, size, (int) checksum.getValue(), messageId);
+        return Ids.emailNumber(Ids.sha256(), seconds, size, (int) checksum.getValue(), messageId);
     }
 }
