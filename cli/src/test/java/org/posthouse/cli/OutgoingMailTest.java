@@ -4,16 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +28,7 @@ import org.posthouse.app.ClusterFolder;
 import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.app.OutgoingWay;
+import org.posthouse.app.Reports;
 import org.posthouse.app.SampleCluster;
 import org.posthouse.cluster.Command.AddUser;
 import org.posthouse.frontend.FrontEnd;
@@ -29,7 +36,9 @@ import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.ServerTrust;
 import picocli.CommandLine;
 
 /// Mail for another domain on a cluster that runs, from a user's program to the queue and to a relay of the test.
@@ -62,7 +71,7 @@ class OutgoingMailTest {
     @Test
     void mailForOthersWaitsInATrialAndGoesWhereItIsTold() throws Exception {
         int port =
-                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
         Path dir = folder.resolve("data");
         ClusterFolder cluster = ClusterFolder.create(
                 dir, new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
@@ -112,6 +121,7 @@ class OutgoingMailTest {
             assertThat(relay.received.getLast().recipients()).containsExactly(EVE);
             Wait.until("an empty queue", () -> posthouse("queue", "list", "--dir", dir.toString())
                     .equals("Nothing waits.\n"));
+            jmapTakesTheSameWay(cluster.sample().httpsPort("f1"), relay);
             listsAndForwards(dir.toString(), cluster.sample().ports("f1").smtp(), relay);
         }
     }
@@ -119,6 +129,47 @@ class OutgoingMailTest {
     @Test
     void textOfStrangersStaysText() {
         assertThat(LogText.plain("a\u001b[31m\u202eb\u0007ü")).isEqualTo("a?[31m?b?ü");
+    }
+
+    /// As the first message that the relay got, which came by submission.
+    private static void jmapTakesTheSameWay(int port, ScriptedServer relay) throws IOException {
+        JsonNode session = jmap(port, "GET", "session", "");
+        String calls = """
+                {'using': ['urn:ietf:params:jmap:mail', 'urn:ietf:params:jmap:submission'], 'methodCalls': [%s]}""";
+        String account = "'accountId': " + session.at("/primaryAccounts/urn:ietf:params:jmap:mail");
+        List<String> ids = jmap(port, "POST", "api", calls.formatted("""
+                ['Identity/get', {%1$s}, '0'], ['Mailbox/get', {%1$s}, '1']""".formatted(account))).findValuesAsText("id");
+        JsonNode sent = jmap(port, "POST", "api", calls.formatted("""
+                ['Email/set', {%1$s, 'create': {'e': {'mailboxIds': {'%3$s': true}, 'subject': 'three',
+                  'from': [{'email': 'anna@example.org'}], 'bcc': [{'email': 'eve@far.example'}],
+                  'textBody': [{'partId': 't'}], 'bodyValues': {'t': {'value': 'text'}}}}}, '0'],
+                ['EmailSubmission/set', {%1$s, 'create': {'s': {'emailId': '#e', 'identityId': '%2$s'}}}, '1']
+                """.formatted(account, ids.get(0), ids.get(1))));
+        assertThat(sent.at("/methodResponses/1/1/created").has("s")).as("%s", sent).isTrue();
+        Wait.until("the third one", () -> relay.received.size() == 3);
+        String text = relay.received.getLast().text();
+        assertThat(relay.received.getLast().recipients()).containsExactly(EVE);
+        assertThat(text).contains("Subject: three", "Received: ").doesNotContain("Bcc:");
+        assertThat(signatures(text)).hasSize(2).isEqualTo(signatures(relay.received.getFirst().text()));
+    }
+
+    /// The algorithm, domain, selector and body hash of each.
+    private static List<List<String>> signatures(String message) {
+        return message.replaceAll("\r\n[ \t]", " ").lines()
+                .filter(line -> line.startsWith("DKIM-Signature:"))
+                .map(line -> Stream.of(line.replace(" ", "").split(";")).filter(tag -> tag.matches("(a|d|s|bh)=.*")).toList())
+                .toList();
+    }
+
+    /// @param body with `'` for `"`
+    private static JsonNode jmap(int port, String method, String path, String body) throws IOException {
+        String login = Base64.getEncoder().encodeToString((USER + ":secret").getBytes(UTF_8));
+        Map<String, String> headers = Map.of("Authorization", "Basic " + login, "Content-Type", "application/json");
+        try (Socket socket = ServerTrust.unchecked().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
+            URI uri = URI.create("https://127.0.0.1/jmap/" + path);
+            return Reports.JSON.readTree(new HttpConnection(socket, 1 << 20).send(method, uri, headers, body.replace('\'', '"').getBytes(UTF_8)).body());
+        }
     }
 
     private void listsAndForwards(String dir, int port, ScriptedServer relay) throws IOException {
