@@ -70,8 +70,8 @@ class OutgoingMailTest {
 
     @Test
     void mailForOthersWaitsInATrialAndGoesWhereItIsTold() throws Exception {
-        int port =
-                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
+        int port = FreePorts.base(
+                List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
         Path dir = folder.resolve("data");
         ClusterFolder cluster = ClusterFolder.create(
                 dir, new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
@@ -138,26 +138,34 @@ class OutgoingMailTest {
                 {'using': ['urn:ietf:params:jmap:mail', 'urn:ietf:params:jmap:submission'], 'methodCalls': [%s]}""";
         String account = "'accountId': " + session.at("/primaryAccounts/urn:ietf:params:jmap:mail");
         List<String> ids = jmap(port, "POST", "api", calls.formatted("""
-                ['Identity/get', {%1$s}, '0'], ['Mailbox/get', {%1$s}, '1']""".formatted(account))).findValuesAsText("id");
+                ['Identity/get', {%1$s}, '0'], ['Mailbox/get', {%1$s}, '1']""".formatted(account)))
+                .findValuesAsText("id");
         JsonNode sent = jmap(port, "POST", "api", calls.formatted("""
                 ['Email/set', {%1$s, 'create': {'e': {'mailboxIds': {'%3$s': true}, 'subject': 'three',
                   'from': [{'email': 'anna@example.org'}], 'bcc': [{'email': 'eve@far.example'}],
                   'textBody': [{'partId': 't'}], 'bodyValues': {'t': {'value': 'text'}}}}}, '0'],
                 ['EmailSubmission/set', {%1$s, 'create': {'s': {'emailId': '#e', 'identityId': '%2$s'}}}, '1']
                 """.formatted(account, ids.get(0), ids.get(1))));
-        assertThat(sent.at("/methodResponses/1/1/created").has("s")).as("%s", sent).isTrue();
+        assertThat(sent.at("/methodResponses/1/1/created").has("s"))
+                .as("%s", sent)
+                .isTrue();
         Wait.until("the third one", () -> relay.received.size() == 3);
         String text = relay.received.getLast().text();
         assertThat(relay.received.getLast().recipients()).containsExactly(EVE);
         assertThat(text).contains("Subject: three", "Received: ").doesNotContain("Bcc:");
-        assertThat(signatures(text)).hasSize(2).isEqualTo(signatures(relay.received.getFirst().text()));
+        assertThat(signatures(text))
+                .hasSize(2)
+                .isEqualTo(signatures(relay.received.getFirst().text()));
     }
 
     /// The algorithm, domain, selector and body hash of each.
     private static List<List<String>> signatures(String message) {
-        return message.replaceAll("\r\n[ \t]", " ").lines()
+        return message.replaceAll("\r\n[ \t]", " ")
+                .lines()
                 .filter(line -> line.startsWith("DKIM-Signature:"))
-                .map(line -> Stream.of(line.replace(" ", "").split(";")).filter(tag -> tag.matches("(a|d|s|bh)=.*")).toList())
+                .map(line -> Stream.of(line.replace(" ", "").split(";"))
+                        .filter(tag -> tag.matches("(a|d|s|bh)=.*"))
+                        .toList())
                 .toList();
     }
 
@@ -165,10 +173,13 @@ class OutgoingMailTest {
     private static JsonNode jmap(int port, String method, String path, String body) throws IOException {
         String login = Base64.getEncoder().encodeToString((USER + ":secret").getBytes(UTF_8));
         Map<String, String> headers = Map.of("Authorization", "Basic " + login, "Content-Type", "application/json");
-        try (Socket socket = ServerTrust.unchecked().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
+        try (Socket socket =
+                ServerTrust.unchecked().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
             URI uri = URI.create("https://127.0.0.1/jmap/" + path);
-            return Reports.JSON.readTree(new HttpConnection(socket, 1 << 20).send(method, uri, headers, body.replace('\'', '"').getBytes(UTF_8)).body());
+            return Reports.JSON.readTree(new HttpConnection(socket, 1 << 20)
+                    .send(method, uri, headers, body.replace('\'', '"').getBytes(UTF_8))
+                    .body());
         }
     }
 

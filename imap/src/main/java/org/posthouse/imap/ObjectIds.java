@@ -1,6 +1,6 @@
 package org.posthouse.imap;
 
-import java.util.Locale;
+import java.util.HexFormat;
 import org.posthouse.mail.Headers;
 
 /// Object identifiers (RFC 8474). None needs a row of its own:
@@ -37,7 +37,7 @@ final class ObjectIds {
         for (int i = 0; i < root.length(); i++) {
             hash = (hash ^ root.charAt(i)) * 0x100000001b3L;
         }
-        return "T" + String.format(Locale.ROOT, "%016x", hash);
+        return "T" + HexFormat.of().toHexDigits(hash);
     }
 
     /// The first `<id>` in a field.

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.Octets;
@@ -20,23 +22,31 @@ import org.posthouse.mailstore.StoreException;
 /// is read from the body.
 public final class Summarized {
     private final MailStore store;
+    private final LongFunction<MailStore.Body> bodies;
     private final long bodyId;
     private Summary summary;
     private Headers headers;
 
-    private Summarized(MailStore store, long bodyId, Summary summary) {
+    private Summarized(MailStore store, LongFunction<MailStore.Body> bodies, long bodyId, Summary summary) {
         this.store = store;
+        this.bodies = bodies;
         this.bodyId = bodyId;
         this.summary = summary;
     }
 
-    /// Of some bodies, in their order. One lookup for all; a missing summary is made only when more than
-    /// the header is needed, for the header alone is read sooner.
+    /// Of some bodies, in their order. One lookup for all, and one for the places of those without a summary. That is
+    /// made only when more than the header is needed, for the header alone is read sooner.
     public static List<Summarized> of(MailStore store, long... bodyIds) {
         byte[][] kept = store.summaries().get(bodyIds);
+        long[] lacking = IntStream.range(0, kept.length)
+                .filter(i -> kept[i] == null)
+                .mapToLong(i -> bodyIds[i])
+                .toArray();
+        LongFunction<MailStore.Body> bodies =
+                lacking.length > 1 ? store.bodies().opener(lacking) : store.bodies()::open;
         List<Summarized> all = new ArrayList<>(bodyIds.length);
         for (int i = 0; i < bodyIds.length; i++) {
-            all.add(new Summarized(store, bodyIds[i], Summary.of(kept[i])));
+            all.add(new Summarized(store, bodies, bodyIds[i], Summary.of(kept[i])));
         }
         return all;
     }
@@ -110,7 +120,7 @@ public final class Summarized {
     }
 
     private <T> T read(Reading<T> reading) throws IOException {
-        try (OpenMessage message = new OpenMessage(store.bodies(), bodyId)) {
+        try (OpenMessage message = new OpenMessage(bodies, bodyId)) {
             return reading.from(message);
         }
     }
