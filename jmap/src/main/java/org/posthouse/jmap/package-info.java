@@ -1,8 +1,8 @@
 /// JMAP (RFC 8620, 8621, 9404, 9425) on the store of a virtual server's owner. Takes and gives JSON; knows no HTTP.
 ///
 /// **On disk**: nothing of its own. An account's index ([EmailIndex]) is in memory: any owner makes it from the store
-/// and keeps it up from the store's changes. Identities, submissions and the [Journal] are memos of their user; for
-/// uploads see [Uploads].
+/// and keeps it up from the store's changes. Identities, submissions, [IdCollisions] and the [Journal] are memos of
+/// their user; for uploads see [Uploads].
 ///
 /// **Promises**:
 /// - Ids stay through failover, moves and restore ([Ids]).
