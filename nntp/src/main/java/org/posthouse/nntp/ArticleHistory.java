@@ -3,25 +3,20 @@ package org.posthouse.nntp;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.folders.PublicFolders;
+import org.posthouse.folders.PublicFolder;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MessageRow;
-import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,21 +42,18 @@ final class ArticleHistory {
     private final MailStore store;
     private final String pathName;
     private final InstantSource clock;
-    private final Map<Long, Followed> followed = new HashMap<>();
-    private final Set<Long> changed = ConcurrentHashMap.newKeySet();
+    private final WatchedGroups groups;
     private final SortedMap<String, String> unwritten = new TreeMap<>();
     private Epoch epoch;
-    private PublicMetadata metadata;
 
     /// Where an article is.
     record Place(long mailboxId, long uid) {}
-
-    private record Followed(String newsgroup, MailStore.Watch watch) {}
 
     ArticleHistory(MailStore store, String pathName, InstantSource clock) {
         this.store = store;
         this.pathName = pathName;
         this.clock = clock;
+        this.groups = new WatchedGroups(store);
     }
 
     /// All copies of an article that are in newsgroups now, the oldest first. Rights are the caller's business.
@@ -70,7 +62,7 @@ final class ArticleHistory {
     synchronized List<Place> find(String messageId) {
         catchUp();
         return places(messageId).stream()
-                .filter(place -> followed.containsKey(place.mailboxId))
+                .filter(place -> groups.isNewsgroup(place.mailboxId))
                 .toList();
     }
 
@@ -90,7 +82,7 @@ final class ArticleHistory {
 
     /// Reads what has come to these folders now, before somebody can delete it.
     synchronized void arrived(List<Long> mailboxIds) {
-        changed.addAll(mailboxIds);
+        groups.changed(mailboxIds);
         catchUp();
     }
 
@@ -122,50 +114,19 @@ final class ArticleHistory {
             forget();
             epoch = now;
         }
-        follow();
-        for (Long mailboxId : List.copyOf(changed)) {
-            changed.remove(mailboxId);
-            try {
-                read(mailboxId);
-            } catch (StoreException e) {
-                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
-                    changed.add(mailboxId);
-                    throw e;
-                }
-            }
-        }
+        groups.refresh().forEach(gone -> unwritten.put(READ + gone, ""));
+        groups.forEachChanged(this::read);
     }
 
-    private void follow() {
-        PublicMetadata now = store.metadata().ofPublicFolders();
-        if (now.equals(metadata)) {
-            return;
-        }
-        Set<Long> left = new HashSet<>(followed.keySet());
-        unfollow();
-        for (var folder : new PublicFolders(store).all()) {
-            long id = folder.id();
-            if (!folder.settings().newsgroup().isEmpty()) {
-                followed.put(
-                        id,
-                        new Followed(
-                                folder.settings().newsgroup(), store.watches().mailbox(id, () -> changed.add(id))));
-                changed.add(id);
-            }
-            left.remove(id);
-        }
-        left.forEach(id -> unwritten.put(READ + id, ""));
-        metadata = now;
-    }
-
-    private void read(long mailboxId) {
-        while (followed.containsKey(mailboxId)) {
+    private void read(PublicFolder group) {
+        long mailboxId = group.id();
+        while (true) {
             long uid = memo(READ + mailboxId).map(Long::parseLong).orElse(0L);
             Arrivals next = Arrivals.after(store, mailboxId, uid, BATCH_MAX);
             if (next.reached() == uid) {
                 return;
             }
-            next.rows().forEach(this::read);
+            next.rows().forEach(row -> read(group.settings().newsgroup(), row));
             unwritten.put(READ + mailboxId, Long.toString(next.reached()));
             if (unwritten.size() >= BATCH_MAX) {
                 writeIfPossible();
@@ -173,8 +134,7 @@ final class ArticleHistory {
         }
     }
 
-    private void read(MessageRow row) {
-        String newsgroup = followed.get(row.mailboxId()).newsgroup;
+    private void read(String newsgroup, MessageRow row) {
         try (Article article = Article.open(store, pathName, newsgroup, row)) {
             List<Place> places = new ArrayList<>(places(article.messageId()));
             Place place = new Place(row.mailboxId(), row.uid());
@@ -206,7 +166,7 @@ final class ArticleHistory {
                 .skip(1)
                 .map(text -> text.split(":"))
                 .map(numbers -> new Place(Long.parseLong(numbers[0]), Long.parseLong(numbers[1])))
-                .filter(place -> metadata.of(place.mailboxId).isPresent()
+                .filter(place -> groups.isFolder(place.mailboxId)
                         && store.message(place.mailboxId, place.uid)
                                 .filter(row -> row.expungedModSeq() == 0)
                                 .isPresent())
@@ -250,15 +210,9 @@ final class ArticleHistory {
         }
     }
 
-    private void unfollow() {
-        followed.values().forEach(folder -> folder.watch.close());
-        followed.clear();
-    }
-
     /// Drops what it has in memory. The next question reads it again.
     synchronized void forget() {
-        unfollow();
+        groups.clear();
         unwritten.clear();
-        metadata = null;
     }
 }

@@ -6,21 +6,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.posthouse.folders.PublicFolders;
+import org.posthouse.folders.PublicFolder;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxView;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.nntp.ArticleRange.Slice;
@@ -44,16 +41,15 @@ final class OverviewMemos implements AutoCloseable {
     private static final String COUNT = "count ";
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-    /// Longer lines are left to the readers: their log entry would hold up mail.
+    /// A longer one is left to the readers: its log entry would hold up mail.
     private static final int SLICE_BYTES_MAX = 512 << 10;
 
     private final MailStore store;
     private final String pathName;
     private final ArticleHistory history;
     private final InstantSource clock;
-    private final AtomicBoolean changed = new AtomicBoolean();
+    private final WatchedGroups groups;
     private final Map<String, Long> written = new HashMap<>(); // by prefix: how many slices since the last review
-    private MailStore.Watch watch = () -> {};
     private Epoch epoch;
     private Instant review = Instant.MIN;
 
@@ -62,6 +58,7 @@ final class OverviewMemos implements AutoCloseable {
         this.pathName = pathName;
         this.history = history;
         this.clock = clock;
+        this.groups = new WatchedGroups(store);
     }
 
     /// What is stored of a slice. It may have lines of articles that are gone.
@@ -83,35 +80,25 @@ final class OverviewMemos implements AutoCloseable {
     void tend(BooleanSupplier wanted) {
         Epoch now = store.enter();
         if (!now.equals(epoch) || clock.instant().isAfter(review)) {
-            watch.close(); // it may be of a replica that is gone
-            watch = store.watches().user(Mailbox.PUBLIC, () -> changed.set(true));
             written.clear();
-            changed.set(true);
+            groups.clear();
+            groups.refresh();
             dropOrphans();
             epoch = now;
             review = clock.instant().plus(REVIEW_EVERY);
         }
-        if (changed.getAndSet(false)) {
-            try {
-                newsgroups().forEach(articles -> follow(articles, wanted));
-            } catch (RuntimeException e) {
-                changed.set(true);
-                throw e;
-            }
-        }
+        groups.refresh();
+        groups.forEachChanged(group -> follow(articles(group), wanted));
     }
 
-    private List<Articles> newsgroups() {
-        return new PublicFolders(store)
-                .all().stream()
-                        .filter(folder -> !folder.settings().newsgroup().isEmpty())
-                        .map(folder -> new Articles(store, pathName, history, folder))
-                        .toList();
+    private Articles articles(PublicFolder group) {
+        return new Articles(store, pathName, history, group);
     }
 
     /// Those of folders that are gone, or are not that newsgroup any more.
     private void dropOrphans() {
-        Set<String> present = newsgroups().stream().map(OverviewMemos::prefix).collect(Collectors.toSet());
+        Set<String> present =
+                groups.all().stream().map(group -> prefix(articles(group))).collect(Collectors.toSet());
         for (var next = store.memos().read(TABLE, COUNT, COUNT, 1); !next.isEmpty(); ) {
             String prefix =
                     next.firstKey().substring(COUNT.length(), next.firstKey().lastIndexOf(' ') + 1);
@@ -124,16 +111,10 @@ final class OverviewMemos implements AutoCloseable {
 
     private void follow(Articles articles, BooleanSupplier wanted) {
         String prefix = prefix(articles);
-        try {
-            long whole = store.status(articles.id()).uidNext() / ArticleRange.SLICE_NUMBERS;
-            if (whole > written.getOrDefault(prefix, 0L)) {
-                update(articles, whole, wanted);
-                written.put(prefix, whole);
-            }
-        } catch (StoreException e) {
-            if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
-                throw e;
-            }
+        long whole = store.status(articles.id()).uidNext() / ArticleRange.SLICE_NUMBERS;
+        if (whole > written.getOrDefault(prefix, 0L)) {
+            update(articles, whole, wanted);
+            written.put(prefix, whole);
         }
     }
 
@@ -188,6 +169,6 @@ final class OverviewMemos implements AutoCloseable {
 
     @Override
     public void close() {
-        watch.close();
+        groups.clear();
     }
 }
