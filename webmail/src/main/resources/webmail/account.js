@@ -1,4 +1,4 @@
-// Those pages of the settings that are lists: deleted mail, quarantine and sessions.
+// The pages that are lists: deleted mail, quarantine and sessions.
 import {blank, card, h, toast} from './dom.js';
 import {request, startAgain} from './jmap.js';
 import {knows, longDate, t} from './words.js';
@@ -57,7 +57,7 @@ const heldItem = ({id, subject, from, received, kind, releasable}) => item(
 
 export async function quarantinePage() {
   const held = await get('quarantine');
-  return card(t('page.quarantine'), t('quarantine.lead'), items(held.map(heldItem), 'shield', t('quarantine.none')));
+  return card(null, t('quarantine.lead'), items(held.map(heldItem), 'shield', t('quarantine.none')));
 }
 
 const sessionItem = ({id, kind, browser, client, started, current}) => item(

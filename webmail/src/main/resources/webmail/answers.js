@@ -48,10 +48,7 @@ export async function answer(id, how) {
     : reply(email, text, mine, how === 'replyAll');
   const source = {accountId: email.accountId, id, keyword: how === 'forward' ? '$forwarded' : '$answered'};
   const draft = new Draft({identity, source, text: `${signature(identity)}\n\n${below}\n`, ...fields});
-  if (!await closeComposer()) return;
-  compose(draft, mine);
-  // Above the window, where it can be read while one writes.
-  document.querySelector(`[data-email="${CSS.escape(id)}"]`)?.scrollIntoView();
+  if (await closeComposer()) compose(draft, mine);
 }
 
 const prefixed = (prefix, subject) =>

@@ -79,7 +79,9 @@ function fit(element) {
   const {documentElement: root, body} = element.contentDocument ?? {};
   if (!root?.dataset.mail || !element.clientWidth) return;
   body.style.zoom = '';
-  body.style.zoom = Math.max(ZOOM_MIN, Math.min(1, element.clientWidth / root.scrollWidth));
+  const padding = parseFloat(getComputedStyle(root).paddingLeft);
+  const fitting = (element.clientWidth - 2 * padding) / (root.scrollWidth - padding);
+  if (root.scrollWidth > element.clientWidth) body.style.zoom = Math.max(ZOOM_MIN, fitting);
   const scrollBar = root.scrollWidth > element.clientWidth ? SCROLL_BAR_PIXELS : 0;
   element.style.height = `${root.offsetHeight + scrollBar}px`;
 }

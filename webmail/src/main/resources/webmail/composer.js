@@ -1,14 +1,16 @@
 // The window in which one writes. There is one at a time, and it saves by itself.
 import {fileLabel} from './body.js';
 import {confirmed} from './dialogs.js';
-import {h, icon, iconButton, select, toast} from './dom.js';
+import {fill, h, icon, iconButton, select, toast} from './dom.js';
 import {isAddress} from './draft.js';
-import {Refusal} from './jmap.js';
+import {Refusal, call, ownAccount} from './jmap.js';
 import {learnRecent, recipientField} from './recipients.js';
+import {route} from './route.js';
 import {t} from './words.js';
 
 const QUIET_MILLIS = 1500;
 const UNSAVED_MILLIS_MAX = 15_000;
+const NAME_CHARS_MAX = 200;
 
 let current = null;
 
@@ -16,6 +18,7 @@ addEventListener('beforeunload', event => {
   if (document.querySelector('.composer') && (current.draft.unsaved || current.busy)) event.preventDefault();
 });
 document.addEventListener('visibilitychange', () => document.hidden && current?.save());
+addEventListener('hashchange', () => (route().thread || route().page) && current?.resize(true));
 
 export function compose(draft, identities) {
   current ??= new Composer(draft, identities);
@@ -35,6 +38,8 @@ class Composer {
   #files = h('ul.files', {'aria-label': t('attachments')});
   #problem = h('p.problem', {role: 'alert'});
   #status = h('span.muted.saved');
+  #sizer = h('span.wide');
+  #named = new Set();
   #fields;
   #controls;
   #element;
@@ -55,14 +60,59 @@ class Composer {
       ondragover: event => event.dataTransfer.types.includes('Files') && event.preventDefault(),
       ondrop: event => this.#take(event, event.dataTransfer.files),
       onpaste: event => event.clipboardData.getData('text') || this.#take(event, event.clipboardData.files),
-    }, h('div.composer-head', h('h1', title), iconButton('close', t('saveAndClose'), {onclick: () => this.close()})),
-    this.#controls);
+    }, h('div.composer-head', h('h1', title), this.#sizer,
+      iconButton('close', t('saveAndClose'), {onclick: () => this.close()})), this.#controls);
+    this.resize(false);
     this.#drawFiles();
     document.querySelector('main').append(this.#element);
     document.querySelector('.app').classList.remove('drawer');
+    // An earlier "Message sent" would seem to be about this one.
+    document.querySelector('.toast:not(.failed, :has(button))')?.remove();
     text.setSelectionRange(0, 0);
     (draft.to.length ? text : this.#fields[0].input).focus();
     learnRecent();
+  }
+
+  /** It takes the conversation's place. A small one floats, so that other mail can be read meanwhile. */
+  resize(small) {
+    const other = small ? 'larger' : 'smaller';
+    this.#element.classList.toggle('small', small);
+    fill(this.#sizer, iconButton(other, t(other), {'data-key': 'size', onclick: () => this.resize(!small)}));
+  }
+
+  /** Shown if there is a choice of addresses, or no name yet. */
+  #sender(identities) {
+    const name = h('input', {
+      id: 'name-field',
+      'aria-label': t('yourName'),
+      placeholder: t('addName'),
+      autocomplete: 'name',
+      maxlength: NAME_CHARS_MAX,
+      hidden: Boolean(this.draft.identity.name),
+      oninput: () => {
+        this.draft.identity.name = name.value.trim();
+        this.#named.add(this.draft.identity);
+        this.#edited();
+      },
+    });
+    if (identities.length === 1) {
+      return !name.hidden && h('div.header', h('label', {for: name.id}, t('from')), name,
+        h('bdi.address', identities[0].email));
+    }
+    return h('div.header', h('label', {for: 'from-field'}, t('from')), name, select({
+      id: 'from-field',
+      onchange: ({target}) => {
+        this.#edited({identity: identities[target.selectedIndex]});
+        Object.assign(name, {value: '', hidden: Boolean(this.draft.identity.name)});
+      },
+    }, identities.map(({id, email}) => [id, email]), this.draft.identity.id));
+  }
+
+  /** A name that was typed here stays for later messages. */
+  async #saveNames() {
+    const update = Object.fromEntries([...this.#named].map(({id, name}) => [id, {name}]));
+    if (this.#named.size) await call(ownAccount(), ['Identity/set', {update}]);
+    this.#named.clear();
   }
 
   #headers(identities) {
@@ -80,10 +130,7 @@ class Composer {
       }, `${t('cc')}, ${t('bcc')}`));
     }
     return [
-      identities.length > 1 && header(t('from'), select({
-        id: 'from-field',
-        onchange: ({target}) => this.#edited({identity: identities[target.selectedIndex]}),
-      }, identities.map(({id, email}) => [id, email]), draft.identity.id)),
+      this.#sender(identities),
       this.#fields.map(field => field.element),
       header(t('subject'), h('input', {
         id: 'subject-field',
@@ -179,7 +226,8 @@ class Composer {
     this.#problem.textContent = '';
     this.#status.textContent = status;
     this.busy = this.#controls.disabled = true;
-    const done = await this.#showingRefusal(step).finally(() => this.busy = this.#controls.disabled = false);
+    const done = await this.#showingRefusal(() => this.#saveNames().then(step))
+      .finally(() => this.busy = this.#controls.disabled = false);
     this.#status.textContent = '';
     if (done) {
       this.#element.remove();

@@ -59,7 +59,8 @@ export const select = (attributes, options, chosen) => h('select', attributes,
 
 export const blank = (picture, text) => h('div.blank', icon(picture), h('p', text));
 
-export const card = (title, lead, ...content) => h('div.card', h('h2', title), lead && h('p.muted', lead), content);
+export const card = (title, lead, ...content) =>
+  h('div.card', title && h('h2', title), lead && h('p.muted.lead', lead), content);
 
 export const logo = () => h('span.logo', icon('house'));
 

@@ -3,10 +3,14 @@ import {MAIL, call, ownAccount, session} from './jmap.js';
 import {language, t} from './words.js';
 
 const ROLES = ['inbox', 'drafts', 'sent', 'archive', 'junk', 'trash'];
+const VACATION = ['isEnabled', 'fromDate', 'toDate'];
 const byAccount = new Map();
 
 /** Fires 'change' when folders or their counts may have changed. */
 export const folderEvents = new EventTarget();
+
+/** The out-of-office reply: isEnabled, fromDate, toDate. It is loaded with the folders, since the inbox shows it. */
+export const vacation = {};
 
 export const accounts = () => Object.keys(session.accounts)
   .filter(id => MAIL in session.accounts[id].accountCapabilities)
@@ -23,7 +27,9 @@ export const pictureOf = folder =>
   ROLES.includes(folder.role) ? folder.role : folder.accountId === ownAccount() ? 'folder' : 'public';
 
 export async function loadFolders(accountId) {
-  const [{list}] = await call(accountId, ['Mailbox/get', {ids: null}]);
+  const own = accountId === ownAccount() ? [['VacationResponse/get', {properties: VACATION}]] : [];
+  const [{list}, away] = await call(accountId, ['Mailbox/get', {ids: null}], ...own);
+  Object.assign(vacation, away?.list[0]);
   const ids = new Set(list.map(folder => folder.id));
   const rank = folder => ROLES.includes(folder.role) ? ROLES.indexOf(folder.role) : ROLES.length;
   list.sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, language, {numeric: true}));

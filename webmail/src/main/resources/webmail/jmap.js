@@ -34,8 +34,12 @@ export class Refusal extends Error {
   }
 }
 
+/** Answers that came with the first session, by their calls. InboxPreload.java names the calls. */
+export const preloads = new Map();
+
 export async function connect() {
-  const fresh = await request('/jmap/session');
+  const {preloaded, ...fresh} = await request(session.username ? '/jmap/session' : '/jmap/session?preload=inbox');
+  preloaded?.forEach(answer => preloads.set(JSON.stringify(answer.methodCalls), answer));
   // Nothing of one person may stay on the screen, or be sent, in the name of another.
   if (session.username && fresh.username !== session.username) await startAgain();
   Object.assign(session, fresh);
@@ -119,12 +123,10 @@ export const resultOf = (index, name, path) => ({resultOf: `${index}`, name, pat
  */
 export async function call(accountId, ...calls) {
   const needed = calls.map(([name]) => CAPABILITIES[name.split('/')[0]] ?? MAIL);
-  const answer = await request(served(session.apiUrl), {
+  const methodCalls = calls.map(([name, given], i) => [name, {accountId, ...given}, `${i}`]);
+  const answer = preloads.get(JSON.stringify(methodCalls)) ?? await request(served(session.apiUrl), {
     reads: !calls.some(([name]) => /\/(set|copy|import)$/.test(name)),
-    body: {
-      using: [...new Set([CORE, MAIL, ...needed])],
-      methodCalls: calls.map(([name, given], i) => [name, {accountId, ...given}, `${i}`]),
-    },
+    body: {using: [...new Set([CORE, MAIL, ...needed])], methodCalls},
   });
   return calls.map(([, , options], i) => {
     const [name, result] = answer.methodResponses.find(response => response[2] === `${i}`);

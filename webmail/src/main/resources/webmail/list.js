@@ -1,21 +1,22 @@
 // The list of conversations, and the buttons that act on them.
 import {avatar, blank, commandButton, fill, h, icon, nameOf} from './dom.js';
-import {folderById, pictureOf} from './folders.js';
+import {folderById, pictureOf, vacation} from './folders.js';
 import {ownAccount, session} from './jmap.js';
 import {link, route} from './route.js';
 import {searchForm} from './search.js';
 import {changed, emailsHere, emailsOf, scope, selected, showMore, shownRows, snippets, view} from './threads.js';
-import {longDate, number, shortDate, t} from './words.js';
+import {day, longDate, number, shortDate, t} from './words.js';
 
 const ENTITIES = {amp: '&', lt: '<', gt: '>', quot: '"', apos: '\''};
 
 const head = h('div.list-head');
+const away = h('div.away');
 const rows = h('ul.rows', {onclick: pick});
 const end = h('div.list-end');
 const more = h('button.quiet', {onclick: showMore}, t('showMore'));
 const scroller = h('div.scroller', rows, end);
 
-export const list = h('section.list', {'aria-label': t('conversations')}, searchForm, head, scroller,
+export const list = h('section.list', {'aria-label': t('conversations')}, searchForm, head, away, scroller,
   h('button.primary.floating', {'data-command': 'write'}, icon('write'), t('write')));
 
 new IntersectionObserver(([seen]) => seen.isIntersecting && view.rows && showMore(),
@@ -136,9 +137,20 @@ function drawHead(shown) {
   all.indeterminate = selected.size > 0 && selected.size < shown.length;
 }
 
+/** From when it is switched on until its last day, so that nobody forgets it. */
+function awayNotice() {
+  const [from, to] = [vacation.fromDate, vacation.toDate].map(Date.parse);
+  if (!vacation.isEnabled || to <= Date.now() || view.folder?.role !== 'inbox') return null;
+  const text = from > Date.now() ? t('vacation.begins', {date: day(from)})
+    : to ? t('vacation.until', {date: day(to - 1)}) : t('vacation.isOn');
+  return h('p.notice', icon('away'), h('span', text),
+    h('a', {href: link({page: 'vacation'}), 'data-key': 'away'}, t('vacation.change')));
+}
+
 export function drawList() {
   const shown = shownRows();
   drawHead(shown);
+  fill(away, awayNotice());
   fill(rows, shown.map(row));
   rows.setAttribute('aria-busy', !view.rows);
   fill(end, view.rows && (view.more ? more : !shown.length

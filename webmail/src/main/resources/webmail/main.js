@@ -1,7 +1,7 @@
 // Starts the page and follows the route. What this file imports is all that loads before the list shows.
 import {blank, h, preference, toast} from './dom.js';
 import {accounts, folderById, folderByRole, folderEvents, foldersOf, loadFolders} from './folders.js';
-import {Refusal, connect, ownAccount} from './jmap.js';
+import {Refusal, connect, ownAccount, preloads} from './jmap.js';
 import {drawList, list} from './list.js';
 import {route} from './route.js';
 import {drawSearch, filterOf, searching} from './search.js';
@@ -15,7 +15,8 @@ const app = h('div.app', sidebar, h('div.veil', {'data-command': 'drawer'}), h('
 
 function drawFolders() {
   const unread = folderByRole('inbox')?.unreadEmails;
-  const title = route().page ? t('settings') : view.folder?.label ?? t('results');
+  const {page} = route();
+  const title = page ? t(page === 'quarantine' ? 'page.quarantine' : 'settings') : view.folder?.label ?? t('results');
   document.title = `${unread ? `(${unread}) ` : ''}${title} – Posthouse`;
   drawSidebar();
 }
@@ -36,11 +37,7 @@ async function follow() {
 async function start() {
   await connect();
   const loads = accounts().map(loadFolders);
-  // The inbox's id from last time saves a round trip. If it is wrong, follow() asks again.
-  const id = location.hash.length <= 1 && preference('inbox');
-  const early = id && show(ownAccount(), {id}, {inMailbox: id}).catch(() => view.filter = null);
-  await Promise.all([early, ...route().account ? loads : [loads[0]]]);
-  preference('inbox', folderByRole('inbox').id);
+  await Promise.all(route().account ? loads : [loads[0]]);
   threadEvents.addEventListener('change', drawList);
   folderEvents.addEventListener('change', () => {
     if (view.folder && !foldersOf(view.accountId).some(folder => folder.id === view.folder.id)) return follow();
@@ -52,6 +49,7 @@ async function start() {
   try {
     await follow();
   } finally {
+    preloads.clear();
     (await import('./rest.js')).startRest(app, reading);
   }
 }

@@ -1,4 +1,4 @@
-// Everything that the first page does not need. It all loads right after, and so from the same release.
+// Everything that the first page does not need. It loads right after, as one file.
 import {startDragging} from './actions.js';
 import {run} from './commands.js';
 import {startReading} from './conversation.js';

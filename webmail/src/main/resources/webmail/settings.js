@@ -1,4 +1,4 @@
-// The settings: their frame, and those pages that are forms.
+// The frame of the settings and the quarantine, and those pages that are forms.
 import {deletedPage, quarantinePage, sessionsPage} from './account.js';
 import {identities} from './answers.js';
 import {rethemeFrames} from './body.js';
@@ -16,7 +16,6 @@ const PAGES = {
   vacation: vacationPage,
   forwarding: forwardingPage,
   deleted: deletedPage,
-  quarantine: quarantinePage,
   sessions: sessionsPage,
 };
 const YEAR_SECONDS = 365 * 24 * 3600;
@@ -26,13 +25,14 @@ export async function showSettings(pane, wanted) {
   const content = h('div.page');
   const tabs = h('nav.tabs', {'aria-label': t('settings')}, Object.keys(PAGES).map(name =>
     h('a', {href: link({page: name}), 'aria-current': name === page && 'page'}, t(`page.${name}`))));
+  const alone = wanted === 'quarantine';
   const focused = pane.contains(document.activeElement);
   pane.replaceChildren(
     h('div.settings-head', h('div.line', commandButton('drawer', 'menu', t('folders'), {class: 'narrow'}),
-      h('h1', t('settings'))), tabs),
+      h('h1', t(alone ? 'page.quarantine' : 'settings'))), !alone && tabs),
     h('div.scroller', content));
   if (focused) tabs.querySelector('[aria-current]').focus();
-  const cards = await PAGES[page]();
+  const cards = await (alone ? quarantinePage : PAGES[page])();
   if (route().page === wanted) content.append(...[cards].flat().filter(Boolean));
 }
 
@@ -119,7 +119,8 @@ async function vacationPage() {
 
 async function forwardingPage() {
   const [forward, me] = await Promise.all([request('/mail/api/forward'), request('/mail/api/me')]);
-  const password = h('input', {type: 'password', name: 'password', autocomplete: 'current-password'});
+  const password = h('input',
+    {type: 'password', name: 'password', autocomplete: 'current-password', placeholder: t('forwarding.confirm')});
   return card(t('page.forwarding'), t('forwarding.lead'), form(async values => {
     const targets = parseAddresses(values.targets).map(person => person.email);
     const body = {targets, keepCopy: Boolean(values.keep), password: values.password};

@@ -2,6 +2,7 @@
 import {folderById, folderByRole} from './folders.js';
 import {batches, call, resultOf} from './jmap.js';
 
+// InboxPreload.java repeats the first request for a folder.
 const PAGE_ROWS = 30;
 const QUERY_ROWS_MAX = 240;
 const LISTED = ['threadId', 'mailboxIds', 'keywords', 'from', 'to', 'subject', 'receivedAt', 'preview',

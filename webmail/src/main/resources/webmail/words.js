@@ -28,11 +28,13 @@ export const number = value => value.toLocaleString(locale);
 
 export const longDate = when => IN_FULL.format(new Date(when));
 
-export function shortDate(when) {
-  const [date, now] = [new Date(when), new Date()];
-  if (date.toDateString() === now.toDateString()) return TODAY.format(date);
-  return (date.getFullYear() === now.getFullYear() ? THIS_YEAR : EARLIER).format(date);
+export function day(when) {
+  const date = new Date(when);
+  return (date.getFullYear() === new Date().getFullYear() ? THIS_YEAR : EARLIER).format(date);
 }
+
+export const shortDate = when =>
+  new Date(when).toDateString() === new Date().toDateString() ? TODAY.format(new Date(when)) : day(when);
 
 export function size(bytes) {
   const [unit, each] = bytes < 1e6 ? ['kilobyte', 1e3] : bytes < 1e9 ? ['megabyte', 1e6] : ['gigabyte', 1e9];

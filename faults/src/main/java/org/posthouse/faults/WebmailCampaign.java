@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
 final class WebmailCampaign extends Campaign {
     private static final String PASSWORD = ConsoleCampaign.PASSWORD;
     private static final String HELD = "You have won the jackpot";
+    private static final String SPAM = "Watches at half price";
     private static final int LOADS = 5;
     private static final int FIRST_PAGE_MILLIS_GOAL = 1000;
 
@@ -129,13 +130,23 @@ final class WebmailCampaign extends Campaign {
     private void tour(WebmailTour tour) throws IOException {
         command("resource create vs1/words --type content-scanner --online --property engine=filter"
                 + " --property blocked-words=jackpot");
-        command("scan rule add words --kind word --action quarantine");
+        cluster.command(
+                "resource",
+                "create",
+                "vs1/spam",
+                "--type=content-scanner",
+                "--online",
+                "--property=engine=command",
+                "--property=purpose=spam",
+                "--property=command=! grep -c -e GTUBE -e Watches");
+        command("scan rule add held --kind word,spam --action quarantine");
         tab.attempt("read", tour::read);
         tab.attempt("public-folder", tour::publicFolder);
         tab.attempt("sort", tour::sort);
         ConsoleCampaign.deliver(cluster, USER, HELD);
+        ConsoleCampaign.deliver(cluster, USER, SPAM);
         tab.attempt("settings", () -> tour.settings(PASSWORD));
-        tab.attempt("recover", () -> tour.recover(HELD));
+        tab.attempt("recover", () -> tour.recover(HELD, SPAM));
         tab.attempt("languages", tour::languages);
         tab.attempt("sessions", () -> tour.sessions(PASSWORD));
         tab.attempt("html", this::htmlMail);
@@ -179,6 +190,10 @@ final class WebmailCampaign extends Campaign {
             String cache = cached ? "filled" : "empty";
             table.row(cache, median.millis(), loads.getLast().millis(), median.bytes() / 1000);
             report().goal(median.millis() < FIRST_PAGE_MILLIS_GOAL, "the inbox shows within a second, cache %s", cache);
+            report().expect(
+                            median.requests() == 0,
+                            "the inbox comes with the session: %d more requests",
+                            median.requests());
             report().figure("inbox in " + median.millis() + " ms, cache " + cache);
         }
         report().table(

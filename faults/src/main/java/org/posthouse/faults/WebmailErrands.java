@@ -21,6 +21,8 @@ import org.posthouse.testkit.Wait;
 
 /// What people come to a webmail for. IMAP tells whether it really happened.
 record WebmailErrands(WebmailTab tab, Mailboxes mailboxes) {
+    static final String NAME = "Maya Lindqvist";
+
     private static final String PLAN = "Floor plan for the new studio";
 
     interface Mailboxes {
@@ -35,6 +37,7 @@ record WebmailErrands(WebmailTab tab, Mailboxes mailboxes) {
         tab.click("Reply");
         tab.await(".composer textarea:focus");
         tab.page().keyboard().insertText("Lovely. Order the shelves, and one more for the Zürich models.");
+        tab.type("Your name", NAME);
         tab.sees("Draft saved");
         tab.inspect("reply");
         List<String> keys = new ArrayList<>();
@@ -56,8 +59,9 @@ record WebmailErrands(WebmailTab tab, Mailboxes mailboxes) {
                 .expect(
                         keys.size() == 2
                                 && arrived.size() == 1
-                                && arrived.getFirst().contains("In-Reply-To:"),
-                        "a reply that was asked for %d times arrives once, in its thread: %d",
+                                && arrived.getFirst().contains("In-Reply-To:")
+                                && arrived.getFirst().contains("From: " + NAME),
+                        "a reply that was asked for %d times arrives once, in its thread, with the sender's name: %d",
                         keys.size(),
                         arrived.size());
     }

@@ -48,7 +48,13 @@ record WebmailTab(Chromium browser, CampaignReport report, Optional<Path> pictur
             [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]
                 .filter(each => each.responseEnd <= usableAt).reduce((sum, each) => sum + each.transferSize, 0)""";
 
-    record Load(int millis, int bytes) {}
+    /// The public folders are asked for meanwhile, but not waited for.
+    private static final String REQUESTS_UNTIL_USABLE = """
+            Math.max(0, performance.getEntriesByName(origin + '/jmap/api')
+                .filter(each => each.startTime < usableAt).length - 1)""";
+
+    /// @param requests to JMAP's API that the page had to wait for
+    record Load(int millis, int bytes, int requests) {}
 
     interface Step {
         void run() throws IOException;
@@ -91,7 +97,7 @@ record WebmailTab(Chromium browser, CampaignReport report, Optional<Path> pictur
         session.send("Network.emulateNetworkConditions", line);
         browser.open("/mail/");
         page().waitForCondition(() -> page().evaluate("window.usableAt") != null);
-        Load load = new Load(number("usableAt"), number(BYTES_UNTIL_USABLE));
+        Load load = new Load(number("usableAt"), number(BYTES_UNTIL_USABLE), number(REQUESTS_UNTIL_USABLE));
         if (has(".row")) {
             await(".reading .blank");
         }

@@ -5,6 +5,8 @@ import static org.posthouse.faults.SampleMailbox.COLLEAGUE;
 import static org.posthouse.faults.SampleMailbox.USER;
 import static org.posthouse.faults.WebmailTab.row;
 
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.util.List;
 import org.posthouse.faults.Chromium.Look;
@@ -20,6 +22,7 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
         tab.await("iframe[data-paper]");
         tab.sees("Images from other sites are hidden");
         tab.inspect("newsletter");
+        showImages();
         tab.press("r");
         tab.await(".composer textarea:has-text('> Cold air is dry air')");
         tab.click("Discard the draft");
@@ -43,6 +46,19 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
         tab.inspect("drawer", List.of(Look.PHONE_LIGHT, Look.PHONE_DARK));
         tab.openFolder("Travel");
         tab.openFolder("Inbox");
+    }
+
+    /// The sender's host does not exist, so the browser is given the image that the owner would have fetched.
+    private void showImages() throws IOException {
+        String proxy = "**/jmap/image?*";
+        byte[] png = tab.page().locator(".logo").screenshot();
+        tab.page().route(proxy, route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(png)));
+        tab.click("Show images");
+        Locator image = tab.page().frameLocator("iframe").locator("img[src^='/jmap/image']");
+        tab.page().waitForCondition(() -> image.evaluate("it => it.naturalWidth > 0")
+                .equals(true));
+        tab.awaitGone(".notice:visible");
+        tab.page().unroute(proxy);
     }
 
     void sort() throws IOException {
@@ -134,7 +150,8 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
 
     void settings(String password) throws IOException {
         tab.follow("Settings");
-        tab.type("Your name", "Maya Lindqvist");
+        String name = tab.field("Your name").inputValue();
+        tab.report().expect(name.equals(WebmailErrands.NAME), "the name from the first reply is kept: %s", name);
         tab.type("Signature", "Maya Lindqvist\nHarbour Street 4");
         save("settings", "Saved.");
         tab.press("c");
@@ -143,6 +160,9 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
         tab.click("Send");
         tab.sees("is not a mail address");
         tab.inspect("write-refused");
+        tab.click("Smaller window");
+        tab.sees("Name and signature");
+        tab.inspect("write-small");
         tab.click("Discard the draft");
         tab.click("dialog", "Delete");
         tab.awaitGone(".composer");
@@ -153,6 +173,10 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
         tab.type("Last day", "2031-07-25");
         tab.type("Message", "I am in the mountains. Jonas knows where everything is.");
         save("out-of-office", "Automatic replies are on.");
+        tab.openFolder("Inbox");
+        tab.sees("Automatic replies from Jul 14, 2031");
+        tab.inspect("away");
+        tab.follow("Change");
         tab.page().reload();
         String last = tab.field("Last day").inputValue();
         tab.report().expect(last.equals("2031-07-25"), "the last day out of office is kept: %s", last);
@@ -174,8 +198,8 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
         tab.sees(confirmation);
     }
 
-    /// After [#sort], and with a message in quarantine.
-    void recover(String held) throws IOException {
+    /// After [#sort], and with two messages in quarantine.
+    void recover(String blocked, String spam) throws IOException {
         tab.follow("Settings");
         tab.follow("Deleted mail");
         tab.sees("Site report 30");
@@ -183,8 +207,12 @@ record WebmailTour(WebmailTab tab, WebmailErrands errands) {
         tab.click("li:has-text('Site report 30')", "Restore");
         tab.sees("Restored to");
         tab.follow("Quarantine");
-        tab.sees(held);
+        tab.sees(blocked);
         tab.inspect("quarantine");
+        tab.click("li:has-text('" + spam + "')", "Release");
+        tab.sees("on its way to you");
+        tab.openFolder("Inbox");
+        tab.await(row(spam));
     }
 
     void languages() throws IOException {

@@ -12,6 +12,7 @@ import org.posthouse.frontend.UserShares;
 import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.RequestException;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.Computing;
 
 /// The API endpoint (RFC 8620, 3.1).
 final class ApiRoute implements MailRoutes {
@@ -40,12 +41,21 @@ final class ApiRoute implements MailRoutes {
         if (visit.length() > JmapLimits.REQUEST_BYTES_MAX) {
             throw RequestException.limit("maxSizeRequest", "more than " + JmapLimits.REQUEST_BYTES_MAX + " bytes");
         }
+        return inTurn(visit, () -> {
+            try (InputStream body = visit.body()) {
+                return use.apply(body.readAllBytes());
+            }
+        });
+    }
+
+    /// @throws RequestException if too many of the user's requests are under way
+    <T> T inTurn(MailVisit visit, Computing.Work<T> work) throws IOException {
         if (!places.take(visit.user(), 1)) {
             throw RequestException.limit(
                     "maxConcurrentRequests", JmapLimits.REQUESTS_AT_ONCE_MAX + " requests are under way");
         }
-        try (InputStream body = visit.body()) {
-            return use.apply(body.readAllBytes());
+        try {
+            return work.run();
         } finally {
             places.give(visit.user(), 1);
         }

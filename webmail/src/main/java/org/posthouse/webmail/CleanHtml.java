@@ -131,6 +131,7 @@ final class CleanHtml {
                 ? "html { color-scheme: dark; color: #e6e9ee }"
                 : "html { color-scheme: light; color: #1b1f24; padding: " + (dark ? "12px" : "0") + " }";
         // The root is as high as the mail, never as the frame. Rules in a layer yield to the mail's.
+        // A hidden image is a grey box with its description, in place of the browser's sign for a broken one.
         return """
                 <!DOCTYPE html>
                 <html data-mail="clean" data-blocked-images="%d" data-cut="%b" data-paper="%s"
@@ -143,7 +144,12 @@ final class CleanHtml {
                 body { margin: 0 }
                 pre { white-space: pre-wrap }
                 img:not([width], [height]) { max-width: 100%% }
-                img:not([src]) { overflow: hidden }
+                img:not([src]) { visibility: hidden; overflow: hidden; font-size: 0 }
+                img:not([src], [hidden]) { display: inline-block }
+                img[alt]:not([src], [alt=""])::before {
+                    content: attr(alt); visibility: visible; display: grid; place-content: center; height: 100%%;
+                    box-sizing: border-box; padding: 2px 8px; border-radius: 6px; background: #8882; opacity: .8;
+                    font: 13px/1.3 system-ui, sans-serif; text-align: center }
                 blockquote[type=cite] {
                     margin: .5em 0; padding-inline-start: .8em; border-inline-start: 2px solid #8888 }
                 %s

@@ -135,7 +135,7 @@ public final class JmapService implements LinkService {
         if (server == null) {
             ApiRoute api = new ApiRoute();
             List<MailRoutes> own = List.of(
-                    new SessionRoute(),
+                    new SessionRoute(api),
                     api,
                     new UploadRoute(),
                     new DownloadRoute(),

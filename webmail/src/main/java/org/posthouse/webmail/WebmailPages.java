@@ -1,7 +1,6 @@
 package org.posthouse.webmail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,7 +19,6 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,14 +34,14 @@ import java.util.zip.GZIPOutputStream;
 import org.posthouse.admin.Problem;
 
 /// Serves the webmail's page at `/mail/`, and the files of the class path's folder `webmail` below
-/// `/mail/assets/VERSION/`. The page holds the words of one language and names all that the first screen needs, so
-/// that a browser fetches it at once and not import by import.
+/// `/mail/assets/VERSION/`. The page holds the words of one language and names all that the first screen needs: the
+/// style sheet, one script ([ScriptBundles]) and the inbox ([InboxPreload]). So the inbox shows after two round trips.
 public final class WebmailPages implements HttpService {
     private static final String FOLDER = "webmail/";
     private static final String PAGE = "index.html";
     private static final String DEFAULT_LANGUAGE = "en";
     private static final Pattern LANGUAGE = Pattern.compile("languages/(.+)\\.json");
-    private static final Pattern IMPORT = Pattern.compile("(?m)^import [^;]*'\\./([^']+)';");
+    private static final List<String> SCRIPTS = List.of("main.js", "rest.js");
     private static final Pattern GZIP = Pattern.compile("(?i)\\bgzip\\b(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))");
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
@@ -125,6 +123,7 @@ public final class WebmailPages implements HttpService {
     private static Site load() {
         try {
             Map<String, String> files = files();
+            files.putAll(ScriptBundles.of(files, SCRIPTS));
             CRC32 sum = new CRC32();
             Map<String, Content> assets = new HashMap<>();
             for (var file : files.entrySet()) {
@@ -152,10 +151,7 @@ public final class WebmailPages implements HttpService {
         }
         ObjectNode data = json.createObjectNode();
         languages.forEach((code, words) -> data.withObjectProperty("languages").set(code, words.get("languageName")));
-        String preloads = importsOf("main.js", files).stream()
-                .map(module -> "<link rel=\"modulepreload\" href=\"{assets}/" + module + "\">")
-                .collect(joining("\n"));
-        String template = files.get(PAGE).replace("{preloads}", preloads).replace("{assets}", assets);
+        String template = files.get(PAGE).replace("{assets}", assets);
         Map<String, Content> pages = new HashMap<>();
         for (var language : languages.entrySet()) {
             // Only "<" could end the element that holds them.
@@ -164,19 +160,6 @@ public final class WebmailPages implements HttpService {
             pages.put(language.getKey(), Content.of("text/html", page));
         }
         return pages;
-    }
-
-    /// The module and all that must be there before it runs.
-    private static List<String> importsOf(String first, Map<String, String> files) {
-        List<String> modules = new ArrayList<>(List.of(first));
-        for (int i = 0; i < modules.size(); i++) {
-            IMPORT.matcher(files.get(modules.get(i)))
-                    .results()
-                    .map(found -> found.group(1))
-                    .filter(module -> !modules.contains(module))
-                    .forEachOrdered(modules::add);
-        }
-        return modules;
     }
 
     /// The text of each file, by its name in the folder.

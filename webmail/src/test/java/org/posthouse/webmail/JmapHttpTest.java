@@ -21,7 +21,9 @@ import org.posthouse.directory.AppPassword;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
+import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapLimits;
+import org.posthouse.jmap.Writing;
 import org.posthouse.testkit.Wait;
 
 /// Requests that have one answer, through the front end.
@@ -41,6 +43,22 @@ class JmapHttpTest {
         assertThat(session.at("/capabilities/urn:ietf:params:jmap:websocket/url")
                         .asText())
                 .isEqualTo(WEB.uri("/jmap/ws").toString().replace("http:", "ws:"));
+    }
+
+    @Test
+    void theInboxComesWithTheSessionOnlyForWhoAsks() {
+        WEB.add(client.user(), "Subject: first\r\n\r\n");
+        assertThat(json(client.get("/jmap/session")).has("preloaded")).isFalse();
+        JsonNode preloaded = json(client.get("/jmap/session?preload=inbox")).get("preloaded");
+        assertThat(preloaded.at("/0/methodResponses/1/1/list/0/isEnabled").isBoolean())
+                .isTrue();
+        assertThat(preloaded.findValuesAsText("subject")).containsExactly("first");
+        for (JsonNode each : preloaded) {
+            String using = "'using':['%s','%s','%s']".formatted(Jmap.CORE, Jmap.MAIL, Writing.VACATION);
+            assertThat(json(client.api("{" + using + ",'methodCalls':" + each.get("methodCalls") + "}"))
+                            .get("methodResponses"))
+                    .isEqualTo(each.get("methodResponses"));
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.posthouse.webmail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -45,11 +46,8 @@ class WebmailPagesTest {
         assertThat(page.getHeaderField("Content-Security-Policy"))
                 .contains("default-src 'self'", "trusted-types 'none'")
                 .doesNotContain("unsafe");
-        assertThat(found("modulepreload\" href=\"/mail/assets/\\w+/([^\"]+)", text(page)))
-                .contains("list.js", "words.js")
-                .doesNotContain("composer.js")
-                .as("two rounds of a browser's six connections, with the style sheet and the session")
-                .hasSizeLessThanOrEqualTo(10);
+        String script = text(get(found("src=\"([^\"]+)", text(page)).iterator().next()));
+        assertThat(script).contains("$list =", "$words =").doesNotContain("$composer =", "\nimport ");
         assertThat(get("/mail").getResponseCode()).isEqualTo(200);
     }
 
@@ -61,11 +59,51 @@ class WebmailPagesTest {
         assertThat(script.getContentType()).startsWith("text/javascript");
         assertThat(new GZIPInputStream(script.getInputStream()).readAllBytes())
                 .asString(UTF_8)
-                .isEqualTo(files.get("main.js"));
-        assertThat(text(get(path, "Accept-Encoding", "gzip;q=0"))).isEqualTo(files.get("main.js"));
+                .contains("$main =")
+                .isEqualTo(text(get(path, "Accept-Encoding", "gzip;q=0")));
         assertThat(get("/mail/assets/older/main.js").getHeaderField("Cache-Control"))
                 .isEqualTo("no-store");
         assertThat(get("/mail/assets/older/index.html").getResponseCode()).isEqualTo(404);
+    }
+
+    @Test
+    void modulesThatCannotBeJoinedAreRefused() {
+        for (String text : List.of(
+                "import './a.js';",
+                "import './b.js';",
+                "import('./b.js')",
+                "export let a;",
+                "import * as b from 'b';")) {
+            assertThatIllegalArgumentException()
+                    .as(text)
+                    .isThrownBy(() -> ScriptBundles.of(Map.of("a.js", text), List.of("a.js")));
+        }
+    }
+
+    @Test
+    void joinedModulesKeepTheirScopesAndAreThereOnce() {
+        Map<String, String> modules = Map.of(
+                "a.js", "import {x} from './x-y.js';\nimport('./b.js');\n",
+                "b.js", "import {x} from './x-y.js';\nexport async function b() {}\n",
+                "x-y.js", "export const x = `${1}`;\n");
+        assertThat(ScriptBundles.of(modules, List.of("a.js", "b.js"))).isEqualTo(Map.of("a.js", """
+                export const $x_y = (() => {
+                const x = `${1}`;
+                return {x};
+                })();
+                export const $a = (() => {
+                const {x} = $x_y;
+                import('./b.js').then(bundle => bundle.$b);
+                return {};
+                })();
+                """, "b.js", """
+                import {$x_y, $a} from './a.js';
+                export const $b = (() => {
+                const {x} = $x_y;
+                async function b() {}
+                return {b};
+                })();
+                """));
     }
 
     @Test
