@@ -51,6 +51,9 @@ final class IdCollisions {
     private int comparisons;
     private long comparedBytes;
 
+    /// Whether a holder has no memo, or a body was unreadable: then the next owner has to compare them all again.
+    private boolean unsure;
+
     IdCollisions(String user, String accountId) {
         this.user = user;
         this.prefix = "jmap/id/" + accountId + "/";
@@ -123,9 +126,7 @@ final class IdCollisions {
             if (!isCompared(row) && row.bodyId != first.bodyId && differ(store, first.bodyId, row.bodyId)) {
                 Optional<String> digest = digest(store, first.bodyId);
                 if (digest.isPresent() && !holders.containsKey(number)) {
-                    if (holders.size() < MEMOS_MAX) {
-                        remember(store, prefix + Ids.email(number), digest.get());
-                    }
+                    unsure |= holders.size() >= MEMOS_MAX || !remember(store, prefix + Ids.email(number), digest.get());
                     holders.put(number, digest.get());
                 }
                 return true;
@@ -141,23 +142,26 @@ final class IdCollisions {
     /// No two messages of this state are one email unless they are equal.
     void comparedUpTo(MailStore store, ModSeqs state) {
         compared = state;
-        if (comparisons > COMPARISONS_UNNOTED_MAX || comparedBytes > BYTES_UNNOTED_MAX) {
-            remember(store, prefix, state.used().state());
+        if (!unsure && (comparisons > COMPARISONS_UNNOTED_MAX || comparedBytes > BYTES_UNNOTED_MAX)) {
+            boolean _ = remember(store, prefix, state.used().state());
             comparisons = 0;
             comparedBytes = 0;
         }
     }
 
-    private void remember(MailStore store, String key, String value) {
+    /// @return whether the store has taken it
+    private boolean remember(MailStore store, String key, String value) {
         try {
             Action.Done _ = store.execute(
                     CommandId.NONE,
                     new Action.Remember(store.memos().tableOf(user), new TreeMap<>(Map.of(key, value))),
                     NumberedActions.DEADLINE);
+            return true;
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.FULL && e.kind() != StoreException.Kind.OVERLOADED) {
                 throw e; // but a store that takes nothing must still be readable
             }
+            return false;
         }
     }
 
@@ -176,6 +180,7 @@ final class IdCollisions {
             return differ;
         } catch (StoreException e) {
             Ids.requireLost(e);
+            unsure = true;
             return false;
         }
     }

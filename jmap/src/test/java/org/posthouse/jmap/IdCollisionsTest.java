@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -23,11 +24,13 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.StoreException;
 
 /// Two messages of one length, date and checksum.
 class IdCollisionsTest extends WritingFixture {
@@ -130,12 +133,40 @@ class IdCollisionsTest extends WritingFixture {
 
     @Test
     void equalBodiesAreOneEmailAndTheNextOwnerDoesNotCompareThemAgain() throws IOException {
+        int count = appendManyEqual();
+        assertThat(bodiesOpened()).isEqualTo(bodiesOpened() + 2 * (count - 1));
+        assertThat(ids(ann)).hasSize(1);
+    }
+
+    @Test
+    void aCollisionThatCouldNotBeNotedIsFoundAgain() throws IOException {
+        append(ann.address(), "INBOX", FIRST);
+        append(ann.address(), "INBOX", FORGED);
+        appendManyEqual();
+        AtomicInteger writes = new AtomicInteger();
+        MailStore fullOnce = new ForwardingStore(store) {
+            @Override
+            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                if (writes.incrementAndGet() == 1) {
+                    throw new StoreException(StoreException.Kind.FULL, "no room");
+                }
+                return super.execute(command, action, deadline);
+            }
+        };
+        MailAccount account = jmap.account(
+                        new JmapCaller(ann.address(), fullOnce, ann.caller().client()), ann.accountId())
+                .orElseThrow();
+        assertThat(account.<Integer>read(index -> index.emails().size())).isEqualTo(3);
+        assertThat(writes).hasPositiveValue();
+        assertThat(ids(ann.atNewOwner())).hasSize(3);
+    }
+
+    private int appendManyEqual() {
         var message = new Action.NewMessage(
                 new NewBody.Inline("Subject: same\r\n\r\n".getBytes(UTF_8)), Flags.NONE, new Action.Stamp(1, 0));
         int count = IdCollisions.COMPARISONS_UNNOTED_MAX + 2;
         fixture.execute(new Action.Append(ann.address(), "INBOX", Collections.nCopies(count, message)));
-        assertThat(bodiesOpened()).isEqualTo(bodiesOpened() + 2 * (count - 1));
-        assertThat(ids(ann)).hasSize(1);
+        return count;
     }
 
     /// By a new owner, for its index.
