@@ -33,6 +33,15 @@ final class ImapBench implements Callable<Integer> {
     private static final Duration WARM_UP = Duration.ofSeconds(4);
     private static final int SCALE_LETTER_BYTES = 1_000;
 
+    /// Dovecot's high-performance mode: login processes stay, one for each processor.
+    private static final String FAST_LOGIN = """
+            service imap-login {
+              service_count = 0
+              process_min_avail = %d
+              vsz_limit = 1G
+            }
+            """.formatted(Runtime.getRuntime().availableProcessors());
+
     @Spec
     private CommandSpec spec;
 
@@ -116,6 +125,10 @@ final class ImapBench implements Callable<Integer> {
                     "posthouse", Protocol.SMTP, List.of(), List.of(cluster.imap(1)), users, RunningSample.PASSWORD);
             sides.add(new Side(here, cluster.processes()));
             other.target().ifPresent(target -> sides.add(new Side(target, List.of())));
+            // First, while the heap holds nothing of other work.
+            for (Side side : sides) {
+                IdleMemory.measure(out, side.target(), idle, () -> side.processes(other));
+            }
             TextIndexSwitch index = new TextIndexSwitch(cluster, here);
             List<Workload> all = scale
                     ? new ImapScale(messages, new Letters(SCALE_LETTER_BYTES), WARM_UP).all()
@@ -125,9 +138,6 @@ final class ImapBench implements Callable<Integer> {
                     .toList();
             new Match(sides.stream().map(Side::target).toList(), Duration.ofSeconds(seconds), rounds, out)
                     .run(workloads);
-            for (Side side : sides) {
-                IdleMemory.measure(out, side.target(), idle, () -> side.processes(other));
-            }
             return 0;
         }
     }
@@ -161,8 +171,9 @@ final class ImapBench implements Callable<Integer> {
             out.println("  peer     skipped: " + missing.get());
             return new Other(Optional.empty(), Optional.empty());
         }
-        Dovecot dovecot = Dovecot.start(parent);
-        out.println("  peer     Dovecot " + Dovecot.version() + ", mdbox, settings of storage untouched");
+        Dovecot dovecot = Dovecot.start(parent, FAST_LOGIN);
+        out.println("  peer     Dovecot " + Dovecot.version()
+                + ", mdbox, high-performance logins, settings of storage untouched");
         MeasuredServer target = new MeasuredServer(
                 "dovecot",
                 Protocol.LMTP,
