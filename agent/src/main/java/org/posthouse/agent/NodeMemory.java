@@ -83,16 +83,26 @@ final class NodeMemory {
     ///
     /// @param witness whether it is held without state: of a node, all are or none is
     void hold(String group, int incarnation, boolean witness) throws IOException {
-        SortedMap<String, Integer> held = held();
-        held.put(group, incarnation);
-        save(new State(incarnation(), held, witness));
+        lock.lock();
+        try {
+            SortedMap<String, Integer> held = new TreeMap<>(state.held());
+            held.put(group, incarnation);
+            save(new State(state.incarnation(), held, witness));
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// To be called after the group's folder was deleted.
     void drop(String group) throws IOException {
-        SortedMap<String, Integer> held = held();
-        if (held.remove(group) != null) {
-            save(new State(incarnation(), held, witness()));
+        lock.lock();
+        try {
+            SortedMap<String, Integer> held = new TreeMap<>(state.held());
+            if (held.remove(group) != null) {
+                save(new State(state.incarnation(), held, state.witness()));
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
