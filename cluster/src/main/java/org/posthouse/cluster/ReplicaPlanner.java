@@ -65,7 +65,7 @@ final class ReplicaPlanner {
         }
         boolean begun =
                 draft.facts.membership(group, added.node(), added.incarnation()).isPresent();
-        if (!begun && betterPlace(draft, group, added).isPresent()) {
+        if (!begun && avoided(draft, group, added)) {
             draft.add(new Event.ReplicaChangeAbandoned(
                     group, "the disk of node " + added.node() + " is not well, and another node's is"));
             return;
@@ -103,6 +103,28 @@ final class ReplicaPlanner {
                 || Disks.well(draft.image(), planned.node())
                 || draft.image().nodes().get(planned.node()).witness();
         return stays ? Optional.empty() : newcomer(draft, server).filter(next -> Disks.well(draft.image(), next));
+    }
+
+    /// Whether a replica is not to be begun, because of its disk. It is begun all the same where the virtual server has
+    /// to find its next owner, but not before lost replicas are made anew: it may never be filled, and holds up other
+    /// changes. Asked before planning one too, or each tick would give up what it then plans again.
+    private static boolean avoided(Draft draft, String group, Replica planned) {
+        if (betterPlace(draft, group, planned).isEmpty()) {
+            return false;
+        }
+        ClusterImage image = draft.image();
+        VirtualServer server = draft.virtualServer(group);
+        String owner = server.permission().owner();
+        List<String> takers = image.nodes().keySet().stream()
+                .filter(node -> !node.equals(owner) && image.nodes().get(node).up())
+                .filter(node -> OwnerPlanner.mayTake(image, server, node))
+                .toList();
+        boolean needed = server.move().filter(move -> move.target().equals(planned.node())).isPresent()
+                || (takers.contains(planned.node()) && takers.stream().noneMatch(node -> Disks.well(image, node)));
+        return !needed
+                || server.replicas().voters().stream()
+                        .filter(voter -> !voter.node().equals(owner) || image.nodes().get(owner).up())
+                        .anyMatch(voter -> !Quorum.lives(image, draft.facts, group, voter));
     }
 
     private static boolean inStorageGroup(Draft draft, String group, Replica witness) {
@@ -332,7 +354,8 @@ final class ReplicaPlanner {
         Optional<Replica> own = server.replicas().replicas().stream()
                 .filter(replica -> replica.node().equals(node))
                 .findFirst();
-        if (server.replicas().of(draft.image().nodes().get(node)).isPresent()) {
+        if (server.replicas().of(draft.image().nodes().get(node)).isPresent()
+                || avoided(draft, server.name(), voter(draft, node))) {
             return false;
         }
         int wanted = Quorum.voters(draft.image());
