@@ -98,10 +98,14 @@ public final class NodeDecisions {
     }
 
     private static boolean joined(String group, Replica replica, SortedMap<String, Facts.Heartbeat> peers) {
-        Facts.Heartbeat heartbeat = peers.get(replica.node());
+        return joined(group, replica.node(), replica.incarnation(), peers);
+    }
+
+    private static boolean joined(String group, String node, int incarnation, SortedMap<String, Facts.Heartbeat> peers) {
+        Facts.Heartbeat heartbeat = peers.get(node);
         Facts.Membership membership =
                 heartbeat == null ? null : heartbeat.groups().get(group);
-        return membership != null && membership.incarnation() == replica.incarnation() && !membership.failed();
+        return membership != null && membership.incarnation() == incarnation && !membership.failed();
     }
 
     private static Optional<Duty> duty(ClusterImage image, Local local, String group, SortedSet<String> held) {
@@ -339,9 +343,23 @@ public final class NodeDecisions {
         List<Seat> inForce = sorted(state.members());
         boolean stays = wanted.stream()
                 .anyMatch(seat -> seat.node().equals(local.node()) && seat.incarnation() == state.incarnation());
-        return wanted.equals(inForce) || !stays
+        return wanted.equals(inForce) || !stays || !committable(group, local, inForce, wanted)
                 ? Optional.empty()
                 : Optional.of(new Duty.Reconfigure(group, inForce, wanted));
+    }
+
+    /// A change of voters needs a majority of the new ones, and once it is in the log so does everything else. If they
+    /// are lost, the group stops for good, though the old voters could have gone on.
+    private static boolean committable(String group, Local local, List<Seat> inForce, List<Seat> wanted) {
+        List<Seat> voters = wanted.stream().filter(Seat::votes).toList();
+        List<Seat> before = inForce.stream().filter(Seat::votes).toList();
+        boolean same = voters.size() == before.size()
+                && voters.stream().allMatch(seat -> before.stream().anyMatch(seat::sameMember));
+        long heard = voters.stream()
+                .filter(seat -> seat.node().equals(local.node())
+                        || joined(group, seat.node(), seat.incarnation(), local.peers()))
+                .count();
+        return same || heard >= Quorum.needed(voters.size());
     }
 
     private static Optional<Duty> handOverForMove(ClusterImage image, Local local, String group) {
