@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
-import org.posthouse.cluster.Duty;
+import org.posthouse.cluster.MembershipMachine;
+import org.posthouse.cluster.ReplicaView;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.Seat;
 import org.posthouse.link.Link;
@@ -32,7 +34,8 @@ import org.posthouse.replication.ReplicationHost;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's membership in the cluster group: how it comes by it, and how commands and reads find the coordinator.
+/// This node's membership in the cluster group: drives the [MembershipMachine], starts the coordinator while the
+/// replica leads, and takes commands and reads to whichever node coordinates.
 final class ClusterMember implements AutoCloseable {
     static final String SUBMIT = "submit";
     static final String IMAGE = "image";
@@ -41,15 +44,11 @@ final class ClusterMember implements AutoCloseable {
     static final GroupName GROUP = new GroupName(ClusterImage.CLUSTER_GROUP);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
-    private static final String TAKEN_OUT = "it was taken out of the cluster group";
-    private static final String OUTDATED = "it went by an incarnation that does not count any more";
     private static final int HOPS_MAX = 2;
     private static final Duration ATTEMPT_MAX = Duration.ofSeconds(3);
     private static final Duration READ_ATTEMPT_FIRST = Duration.ofMillis(200);
     private static final Duration REJOIN_MAX = Duration.ofSeconds(5);
     private static final long RETRY_NANOS = Duration.ofMillis(25).toNanos();
-    private static final long BEGIN_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long RETURN_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
     private final NodeSettings settings;
     private final ReplicationHost host;
@@ -59,21 +58,12 @@ final class ClusterMember implements AutoCloseable {
     private final Leases leases;
     private final ClusterReplica replica = new ClusterReplica();
     private final Runnable changed;
-    private final long processStarted = Heartbeats.millis();
     private final ReentrantLock electing = new ReentrantLock();
-    /// To join again, not accepted yet: asked once more under the same id, so that a request that was taken for lost
-    /// and comes late does not give this node another incarnation than the one that it goes by.
-    private Command.Request asked; // under rejoining
-    private int told; // likewise: the newest incarnation that a refusal told of
-    private final ReentrantLock rejoining = new ReentrantLock();
-    private volatile GroupMember member;
-    private volatile int incarnation;
+    private final ReentrantLock joining = new ReentrantLock();
+    private final MembershipMachine machine; // under joining
+    private volatile Events current = new Events(); // of the replica that was opened last
     private volatile CoordinatorLoop coordinating;
-    private volatile boolean failed;
     private volatile boolean stopping;
-    // Of the thread that returns; there is one at a time.
-    private int returns;
-    private long returnedAt;
 
     ClusterMember(
             NodeSettings settings,
@@ -90,10 +80,20 @@ final class ClusterMember implements AutoCloseable {
         this.heartbeats = heartbeats;
         this.leases = leases;
         this.changed = changed;
+        this.machine = new MembershipMachine(
+                settings.node(),
+                memory.incarnation(),
+                settings.forming().isPresent(),
+                UUID.randomUUID().toString());
     }
 
     ClusterReplica replica() {
         return replica;
+    }
+
+    /// See [ClusterReplica#image].
+    ClusterImage image() {
+        return replica.image();
     }
 
     String clusterId() {
@@ -101,15 +101,27 @@ final class ClusterMember implements AutoCloseable {
     }
 
     Optional<GroupMember> member() {
-        return Optional.ofNullable(member);
+        return Optional.ofNullable(current.member);
     }
 
-    int incarnation() {
-        return incarnation;
-    }
-
-    boolean failed() {
-        return failed;
+    /// Empty while this node takes no part.
+    Optional<ReplicaView> view() {
+        Events events = current;
+        return Optional.ofNullable(events.member).map(now -> {
+            GroupMember.View view = now.view();
+            return new ReplicaView(
+                    ReplicaView.Kind.LOCAL,
+                    now.self().incarnation(),
+                    events.failed,
+                    view.leading(),
+                    Members.seats(view.members()),
+                    view.settled(),
+                    view.committed(),
+                    view.applied().index(),
+                    0,
+                    Optional.empty(),
+                    0);
+        });
     }
 
     boolean coordinates() {
@@ -120,146 +132,116 @@ final class ClusterMember implements AutoCloseable {
 
     /// Forms, opens or joins the cluster group, trying until it has; for a thread of its own.
     void begin() {
-        while (!stopping) {
-            try {
-                beginOnce();
-                changed.run();
-                return;
-            } catch (IOException | RuntimeException e) {
-                LOG.warn("This node cannot take part in the cluster yet, it goes on trying: {}", e.getMessage());
-                LOG.debug("the reason", e);
-                LockSupport.parkNanos(BEGIN_AGAIN_NANOS);
-            }
-        }
+        drive(new MembershipMachine.Started(), () -> true);
     }
 
-    private void beginOnce() throws IOException {
-        if (host.has(GROUP)) {
-            try {
-                took(host.reopen(GROUP, replica, new Events()));
-                if (memory.incarnation() == 0) {
-                    memory.begin(1); // Killed between forming the group and writing this down.
-                }
-                return;
-            } catch (QuarantineException e) {
-                LOG.error("{}", e.getMessage());
-            }
-        } else if (memory.incarnation() == 0 && settings.forming().isPresent()) {
-            ClusterImage planned = settings.forming().get().planned();
-            List<Member> members = planned.clusterGroup().replicas().stream()
-                    .map(first -> memberOf(planned, new Seat(first.node(), first.incarnation(), first.votes(), 0)))
-                    .toList();
-            LOG.info("Forming the cluster with {}", members);
-            took(host.form(GROUP, members, replica, new Events()));
-            memory.begin(1);
-            return;
-        }
-        boolean whole = memory.incarnation() == 0;
-        rejoin(whole, 0, whole ? "its folder was empty" : "its replica of the cluster group is damaged or gone");
+    /// Asks whether the group really goes on without this replica; if it does, joins again.
+    void excluded(MembershipMachine.Excluded input) {
+        drive(input, () -> true);
     }
 
-    /// Takes part under another incarnation from now on.
+    /// Carries out effects until the machine has none left.
     ///
-    /// @param closed see [Command.RejoinNode]
-    private void rejoin(boolean whole, int closed, String reason) throws IOException {
-        Optional<String> refusal = DiskCheck.refusal(settings.folder());
-        if (refusal.isPresent()) {
-            throw new IOException(
-                    "nothing can be made in place of what is here, for the disk takes nothing: " + refusal.get());
-        }
-        rejoining.lock();
+    /// @param holds whether the input still holds when its turn has come
+    private void drive(MembershipMachine.Input input, BooleanSupplier holds) {
+        joining.lock();
         try {
-            GroupMember now = member;
-            if (closed > 0 && now != null && now.self().incarnation() != closed) {
-                return; // It has joined again meanwhile.
-            }
-            int known = Math.max(told, Math.max(memory.incarnation(), closed));
-            Command wanted = new Command.RejoinNode(settings.node(), whole, closed, known, reason);
-            if (asked == null || !asked.command().equals(wanted)) {
-                asked = new Command.Request(UUID.randomUUID().toString(), wanted);
-            }
-            Reply reply = submit(asked, REJOIN_MAX);
-            if (!reply.accepted()) {
-                told = Integer.parseInt(reply.values().getOrDefault("incarnation", Integer.toString(told)));
-                throw new IOException(reply.message());
-            }
-            asked = null;
-            int next = Integer.parseInt(reply.values().get("incarnation"));
-            LOG.info("Joining the cluster again as {}.{}", settings.node(), next);
-            if (whole) {
-                memory.begin(next);
-            }
-            host.leave(GROUP, true);
-            took(host.join(GROUP, new MemberId(settings.node(), next), replica, new Events()));
-        } finally {
-            rejoining.unlock();
-        }
-    }
-
-    /// Others' heartbeats say that the group goes on without this replica. Asks whether that is so; if it is, the node
-    /// joins again.
-    ///
-    /// @throws IOException if the replica still counts, or nobody answered
-    void rejoin(Duty.Rejoin duty) throws IOException {
-        GroupMember now = member;
-        if (!duty.whole()) {
-            rejoin(false, duty.incarnation(), TAKEN_OUT);
-        } else if (now != null && now.self().incarnation() == duty.incarnation()) {
-            rejoin(true, 0, OUTDATED);
-        }
-    }
-
-    /// The group may have closed this node's replica because it was taken out, for another to have its vote or none.
-    /// If so, it joins again. Else it is opened again: its vote may be the one that is needed to elect anybody who
-    /// could say so.
-    private void returnAfter(GroupMember lost) {
-        int closedAs = lost.self().incarnation();
-        returns = System.nanoTime() - returnedAt > 2 * RETURN_NANOS_MAX ? 0 : returns + 1;
-        String said = "";
-        // Twice, for a refusal may tell what is to be known to be taken in.
-        for (int attempt = 0; attempt < 2 && !stopping && member == lost; attempt++) {
-            LockSupport.parkNanos(Math.min(BEGIN_AGAIN_NANOS << Math.min(returns, 10), RETURN_NANOS_MAX));
-            try {
-                rejoin(false, closedAs, TAKEN_OUT);
+            Optional<MembershipMachine.Effect> effect =
+                    holds.getAsBoolean() ? machine.step(input, Heartbeats.millis()) : Optional.empty();
+            while (effect.isPresent() && !stopping) {
+                MembershipMachine.Input result = attempt(effect.get());
+                effect = machine.step(result, Heartbeats.millis());
                 changed.run();
-            } catch (IOException | RuntimeException e) {
-                said = String.valueOf(e.getMessage());
             }
-        }
-        returnedAt = System.nanoTime();
-        if (!stopping && member == lost) {
-            LOG.warn(
-                    "This node's replica of the cluster group is opened again, for it was not taken in anew: {}", said);
-            begin();
+        } finally {
+            joining.unlock();
         }
     }
 
-    private void took(GroupMember opened) {
-        incarnation = opened.self().incarnation();
-        failed = false;
-        member = opened;
+    private MembershipMachine.Input attempt(MembershipMachine.Effect effect) {
+        try {
+            return carryOut(effect);
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("{} did not succeed", effect, e);
+            return new MembershipMachine.Failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private MembershipMachine.Input carryOut(MembershipMachine.Effect effect) throws IOException {
+        return switch (effect) {
+            case MembershipMachine.Reopen _ -> reopen();
+            case MembershipMachine.Form _ ->
+                form(settings.forming().orElseThrow().planned());
+            case MembershipMachine.Join(int incarnation) -> join(incarnation);
+            case MembershipMachine.Remember(int incarnation) -> {
+                memory.begin(incarnation);
+                yield new MembershipMachine.Done();
+            }
+            case MembershipMachine.CheckDisk _ ->
+                DiskCheck.refusal(settings.folder())
+                        .<MembershipMachine.Input>map(MembershipMachine.Failed::new)
+                        .orElseGet(MembershipMachine.Done::new);
+            case MembershipMachine.Submit(Command.Request request) ->
+                new MembershipMachine.Answered(submit(request, REJOIN_MAX));
+            case MembershipMachine.Sleep(long millis, String warning) -> {
+                if (!warning.isEmpty()) {
+                    LOG.warn("{}", warning);
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+                yield new MembershipMachine.Done();
+            }
+        };
+    }
+
+    private MembershipMachine.Input reopen() throws IOException {
+        if (!host.has(GROUP)) {
+            return new MembershipMachine.Missing(false);
+        }
+        try {
+            Events told = new Events();
+            return took(host.reopen(GROUP, replica, told), told);
+        } catch (QuarantineException e) {
+            LOG.error("{}", e.getMessage());
+            return new MembershipMachine.Missing(true);
+        }
+    }
+
+    private MembershipMachine.Input form(ClusterImage planned) throws IOException {
+        List<Member> members = planned.clusterGroup().replicas().stream()
+                .map(first -> Members.of(planned, new Seat(first.node(), first.incarnation(), first.votes(), 0)))
+                .toList();
+        LOG.info("Forming the cluster with {}", members);
+        Events told = new Events();
+        return took(host.form(GROUP, members, replica, told), told);
+    }
+
+    private MembershipMachine.Input join(int incarnation) throws IOException {
+        LOG.info("Joining the cluster again as {}.{}", settings.node(), incarnation);
+        current.failed = true;
+        host.leave(GROUP, true);
+        Events told = new Events();
+        return took(host.join(GROUP, new MemberId(settings.node(), incarnation), replica, told), told);
+    }
+
+    private MembershipMachine.Input took(GroupMember opened, Events told) {
+        told.member = opened;
+        current = told;
         GroupMember.View view = opened.view();
         if (view.leading()) {
             lead(view.term());
         }
+        return new MembershipMachine.Opened(opened.self().incarnation());
     }
 
-    /// The member that a seat stands for, at its node's address.
-    static Member memberOf(ClusterImage image, Seat seat) {
-        var node = image.nodes().get(seat.node());
-        return new Member(
-                new MemberId(seat.node(), seat.incarnation()),
-                node.host(),
-                node.replicationPort(),
-                seat.votes() ? Member.Role.VOTER : Member.Role.LISTENER,
-                seat.priority());
-    }
-
+    /// What Raft tells of one opening of the replica.
     private final class Events implements GroupListener {
+        private volatile GroupMember member; // null until it is open
+        private volatile boolean failed;
+
         @Override
         public void leaderReady(long term) {
             // May come before form, reopen or join has returned; then `took` sees it.
-            if (member != null) {
+            if (current == this) {
                 lead(term);
             }
         }
@@ -287,17 +269,16 @@ final class ClusterMember implements AutoCloseable {
                     reason);
             failed = true;
             notLeader();
-            GroupMember lost = member;
-            if (lost != null) {
-                Thread.ofVirtual().name("cluster-return").start(() -> returnAfter(lost));
-            }
+            Thread.ofVirtual()
+                    .name("cluster-return")
+                    .start(() -> drive(new MembershipMachine.Closed(), () -> current == this));
         }
     }
 
     private void lead(long term) {
         InputLog inputs = new InputLog(settings.folder().resolve("agent").resolve("inputs"));
-        CoordinatorLoop next = new CoordinatorLoop(
-                member, replica, heartbeats, leases, inputs, processStarted, settings.forming(), term);
+        CoordinatorLoop next =
+                new CoordinatorLoop(current.member, replica, heartbeats, leases, inputs, settings.forming(), term);
         electing.lock();
         try {
             CoordinatorLoop before = coordinating;
@@ -315,7 +296,7 @@ final class ClusterMember implements AutoCloseable {
     // ---- asking the coordinator
 
     private Optional<String> leader() {
-        GroupMember now = member;
+        GroupMember now = current.member;
         return now == null ? Optional.empty() : now.view().leader().map(MemberId::node);
     }
 
@@ -436,7 +417,7 @@ final class ClusterMember implements AutoCloseable {
     ///
     /// @throws IOException if this node does not lead it
     long confirmedVersion(Duration deadline) throws IOException {
-        GroupMember now = member;
+        GroupMember now = current.member;
         CoordinatorLoop before = coordinating;
         if (now == null || before == null) {
             throw new IOException("this node does not coordinate");

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.posthouse.cluster.AppliedImage;
 import org.posthouse.cluster.Change;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.replication.Position;
@@ -25,17 +26,15 @@ final class ClusterReplica implements ReplicatedState {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
-    private volatile ClusterImage image = ClusterImage.EMPTY; // the newest of this process
-    private ClusterImage applying = ClusterImage.EMPTY; // of the applying thread, and whoever opens
+    private volatile AppliedImage image = AppliedImage.EMPTY; // set by the applying thread, and whoever opens
     private volatile Position applied = Position.START;
 
     /// What an entry came to.
     record Answer(boolean accepted, long version) {}
 
-    /// The image as applied here. While this replica is opened anew, or filled, it stays the one from before: what this
-    /// node serves must not be taken for deleted.
+    /// See [AppliedImage#newest].
     ClusterImage image() {
-        return image;
+        return image.newest();
     }
 
     /// Told of each new image, on the thread that applies: returns at once.
@@ -50,7 +49,7 @@ final class ClusterReplica implements ReplicatedState {
         long left = deadline.toNanos();
         lock.lock();
         try {
-            while (image.version() < version) {
+            while (image().version() < version) {
                 if (left <= 0) {
                     return false;
                 }
@@ -64,7 +63,7 @@ final class ClusterReplica implements ReplicatedState {
 
     @Override
     public Position open() {
-        applying = ClusterImage.EMPTY;
+        publish(ClusterImage.EMPTY);
         applied = Position.START;
         return applied;
     }
@@ -74,7 +73,7 @@ final class ClusterReplica implements ReplicatedState {
         byte[] bytes = new byte[entry.remaining()];
         entry.get(bytes);
         try {
-            ClusterImage.Applied result = applying.apply(Json.read(bytes, Change.class));
+            ClusterImage.Applied result = image.applied().apply(Json.read(bytes, Change.class));
             applied = position;
             if (result.accepted()) {
                 publish(result.image());
@@ -88,13 +87,13 @@ final class ClusterReplica implements ReplicatedState {
     }
 
     private void publish(ClusterImage next) {
-        applying = next;
+        ClusterImage before = image();
+        image = image.with(next);
+        if (image().version() == before.version()) {
+            return;
+        }
         lock.lock();
         try {
-            if (next.version() <= image.version()) {
-                return;
-            }
-            image = next;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -119,7 +118,7 @@ final class ClusterReplica implements ReplicatedState {
 
     @Override
     public List<CheckpointFile> checkpoint(Path folder) throws IOException {
-        byte[] bytes = Json.bytes(applying);
+        byte[] bytes = Json.bytes(image.applied());
         Files.write(folder.resolve(FILE), bytes);
         CRC32C sum = new CRC32C();
         sum.update(bytes);

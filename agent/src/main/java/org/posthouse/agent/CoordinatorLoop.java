@@ -2,41 +2,34 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.Change;
-import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
-import org.posthouse.cluster.Coordinator;
-import org.posthouse.cluster.Decision;
+import org.posthouse.cluster.CoordinatorMachine;
 import org.posthouse.cluster.HeartbeatTable;
 import org.posthouse.cluster.Reply;
 import org.posthouse.replication.GroupMember;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The coordinator: runs on the node that leads the cluster group, for as long as it leads in one term. Takes
-/// commands one at a time, ticks every 100 ms, and proposes what was decided.
+/// Drives the [CoordinatorMachine] for as long as this node leads the cluster group in one term: gives it one command
+/// at a time, and a tick whenever one is due.
 final class CoordinatorLoop {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLoop.class);
     private static final int WAITING_MAX = 1000;
-    private static final long PROPOSE_MILLIS_MAX = 2000;
-    private static final int DECIDE_AGAIN_MAX = 10;
-    private static final long SETTLING_MILLIS = 10_000;
+    private static final long PROPOSE_MILLIS_MAX = CoordinatorMachine.Propose.MILLIS_MAX;
 
     private final GroupMember member;
     private final ClusterReplica replica;
     private final Heartbeats heartbeats;
     private final Leases leases;
     private final InputLog inputs;
-    private final long processStarted;
-    private final Optional<NodeSettings.Forming> forming;
+    private final CoordinatorMachine machine;
     private final BlockingQueue<Waiting> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
     private final long term;
     private final Thread thread;
@@ -50,7 +43,6 @@ final class CoordinatorLoop {
             Heartbeats heartbeats,
             Leases leases,
             InputLog inputs,
-            long processStarted,
             Optional<NodeSettings.Forming> forming,
             long term) {
         this.member = member;
@@ -59,8 +51,7 @@ final class CoordinatorLoop {
         this.leases = leases;
         this.term = term;
         this.inputs = inputs;
-        this.processStarted = processStarted;
-        this.forming = forming;
+        this.machine = new CoordinatorMachine(forming.map(NodeSettings.Forming::planned));
         this.thread = Thread.ofPlatform().daemon().name("coordinator-" + term).unstarted(this::run);
     }
 
@@ -117,15 +108,7 @@ final class CoordinatorLoop {
 
     private void tick() throws InterruptedException {
         try {
-            if (!replica.image().created()) {
-                if (forming.isPresent()) {
-                    decide(new Command.CreateCluster(forming.get().planned()));
-                }
-                return;
-            }
-            boolean settling = Heartbeats.millis() - processStarted < SETTLING_MILLIS;
-            decide(new Command.Tick(heartbeats.tick(settling)));
-            noteCertificates();
+            step(new CoordinatorMachine.Tick(replica.image(), heartbeats.tick(), heartbeats.certificates()));
         } catch (IOException e) {
             LOG.info("A tick's events were not applied, the next one decides anew: {}", e.getMessage());
         } catch (RuntimeException e) {
@@ -133,51 +116,48 @@ final class CoordinatorLoop {
         }
     }
 
-    private void noteCertificates() throws IOException, InterruptedException {
-        ClusterImage image = replica.image();
-        SortedMap<String, Certificates.Certificate> seen = heartbeats.certificates();
-        if (image.featureLevel() >= Certificates.LEVEL && image.knowsNot(seen)) {
-            decide(new Command.NoteCertificates(seen));
-        }
-    }
-
     private void answer(Waiting next) throws InterruptedException {
         try {
-            next.reply().complete(decide(next.command()));
+            next.reply().complete(step(new CoordinatorMachine.Submitted(replica.image(), next.command())));
         } catch (IOException | RuntimeException e) {
             next.reply().completeExceptionally(e);
         }
     }
 
-    private Reply decide(Command command) throws IOException, InterruptedException {
-        for (int tries = 0; tries < DECIDE_AGAIN_MAX; tries++) {
-            ClusterImage image = replica.image();
-            long now = System.currentTimeMillis();
-            Decision decision = Coordinator.decide(image, command, now);
-            if (decision.events().isEmpty()) {
-                inputs.keep(image, command, now, decision, true);
-                return decision.reply();
-            }
-            boolean applied = propose(new Change(image.version(), now, decision.events()));
-            if (applied) {
-                inputs.keep(image, command, now, decision, true);
-                decision.events().forEach(event -> event.history().ifPresent(text -> LOG.info("{}", text)));
-                return decision.reply();
+    /// Carries out effects until the job has ended.
+    private Reply step(CoordinatorMachine.Input input) throws IOException, InterruptedException {
+        for (CoordinatorMachine.Effect effect : machine.step(input, System.currentTimeMillis())) {
+            switch (effect) {
+                case CoordinatorMachine.Keep keep -> keep(keep.decided());
+                case CoordinatorMachine.Propose propose -> {
+                    return step(propose(propose.decided().change()));
+                }
+                case CoordinatorMachine.Answer(Reply reply) -> {
+                    return reply;
+                }
+                case CoordinatorMachine.Fail(String reason) -> throw new IOException(reason);
             }
         }
-        throw new IOException("the image changed " + DECIDE_AGAIN_MAX + " times while this was decided; try again");
+        throw new IllegalStateException("a job has not ended");
     }
 
-    private boolean propose(Change change) throws IOException, InterruptedException {
+    private void keep(CoordinatorMachine.Decided decided) {
+        inputs.keep(decided.image(), decided.command(), decided.now(), decided.decision());
+        decided.decision().events().forEach(event -> event.history().ifPresent(text -> LOG.info("{}", text)));
+    }
+
+    private CoordinatorMachine.Input propose(Change change) throws IOException, InterruptedException {
+        String reason;
         try {
             byte[] answer = member.propose(Json.bytes(change)).get(PROPOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
-            return Json.read(answer, ClusterReplica.Answer.class).accepted();
+            boolean accepted = Json.read(answer, ClusterReplica.Answer.class).accepted();
+            return new CoordinatorMachine.Applied(replica.image(), accepted);
         } catch (ExecutionException e) {
-            throw new IOException(
-                    "the cluster group did not take it: " + e.getCause().getMessage(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new IOException("no majority of the cluster group answered within " + PROPOSE_MILLIS_MAX + " ms", e);
+            reason = "the cluster group did not take it: " + e.getCause().getMessage();
+        } catch (TimeoutException _) {
+            reason = "no majority of the cluster group answered within " + PROPOSE_MILLIS_MAX + " ms";
         }
+        return new CoordinatorMachine.Unknown(replica.image(), reason);
     }
 
     private void drain() {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,8 +17,8 @@ import java.util.function.Supplier;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Facts;
+import org.posthouse.cluster.HeartbeatExchange;
 import org.posthouse.cluster.HeartbeatTable;
-import org.posthouse.cluster.VirtualServer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Links;
@@ -28,30 +27,24 @@ import org.posthouse.link.PeerCertificate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Heartbeats: every 150 ms this node tells the coordinator how it stands; every 450 ms, and at once when something
-/// changed, all others too. What they tell is kept for this node's own decisions and for the coordinator's.
+/// Drives the node's [HeartbeatExchange] over the links: every 150 ms, and at once when something changed.
 final class Heartbeats implements LinkService, AutoCloseable {
     static final String KIND = "heartbeat";
     /// The id of the cluster that somebody is in. Earlier releases do not say it.
     static final String CLUSTER_FIELD = "cluster";
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
-    private static final long BETWEEN_NUDGES_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    /// Every third time; a little less, for no turn comes to the millisecond.
-    private static final long ALL_AFTER_MILLIS = 3 * HeartbeatTable.HEARTBEAT_MILLIS - 50;
+    private static final long BETWEEN_NUDGES_NANOS = TimeUnit.MILLISECONDS.toNanos(HeartbeatExchange.BETWEEN_MILLIS);
 
     private final String cluster;
     private final Links links;
     private final Supplier<Facts.Heartbeat> own;
+    private final Supplier<ClusterImage> image;
     private final Supplier<Optional<String>> coordinator;
     private final LongFunction<SortedMap<String, Facts.FrontEnd>> frontEnds;
     private final Set<String> strangers = ConcurrentHashMap.newKeySet();
-    private final NudgedLoop sending = new NudgedLoop("heartbeats", HeartbeatTable.HEARTBEAT_MILLIS, this::send);
-    private SortedMap<String, Facts.Membership> toldAll = new TreeMap<>(); // of the sending thread
-    private long toldAllAt; // of the sending thread
+    private final NudgedLoop sending = new NudgedLoop("heartbeats", HeartbeatTable.HEARTBEAT_MILLIS, this::beat);
     private final ReentrantLock lock = new ReentrantLock();
-    private final HeartbeatTable heard = new HeartbeatTable(millis()); // under lock, as all below
-    private HeartbeatTable counted;
-    private final SortedMap<String, String> lastOpenOn = new TreeMap<>();
+    private final HeartbeatExchange exchange = new HeartbeatExchange(millis()); // under lock, as all below
     private final SortedMap<String, Certificates.Certificate> certificates = new TreeMap<>();
 
     /// Begins with [#start].
@@ -63,11 +56,13 @@ final class Heartbeats implements LinkService, AutoCloseable {
             String cluster,
             Links links,
             Supplier<Facts.Heartbeat> own,
+            Supplier<ClusterImage> image,
             Supplier<Optional<String>> coordinator,
             LongFunction<SortedMap<String, Facts.FrontEnd>> frontEnds) {
         this.cluster = cluster;
         this.links = links;
         this.own = own;
+        this.image = image;
         this.coordinator = coordinator;
         this.frontEnds = frontEnds;
     }
@@ -86,37 +81,23 @@ final class Heartbeats implements LinkService, AutoCloseable {
         sending.nudge();
     }
 
-    private void send() {
-        sendOne();
-        // Several changes in a row make one heartbeat.
+    private void beat() {
+        Facts.Heartbeat heartbeat = own.get();
+        Optional<String> leader = coordinator.get();
+        note(heartbeat.node(), links.certificate());
+        locked(() -> exchange.beat(heartbeat, image.get(), leader, millis())).ifPresent(this::send);
         LockSupport.parkNanos(BETWEEN_NUDGES_NANOS);
     }
 
-    private void sendOne() {
-        Facts.Heartbeat heartbeat = own.get();
-        take(heartbeat, links.certificate());
-        if (heartbeat.incarnation() == 0) {
-            return; // Takes part in nothing yet.
-        }
+    private void send(HeartbeatExchange.Send send) {
         Opening head = new Opening(KIND, new TreeMap<>(Map.of(CLUSTER_FIELD, cluster)));
-        byte[] message = Json.bytes(heartbeat);
-        Optional<String> only = everybodyKnows(heartbeat) ? coordinator.get() : Optional.empty();
-        List<Link> receivers =
-                only.map(node -> links.link("node:" + node).stream().toList()).orElseGet(links::standing);
+        byte[] message = Json.bytes(send.heartbeat());
+        List<Link> receivers = send.only()
+                .map(node -> links.link("node:" + node).stream().toList())
+                .orElseGet(links::standing);
         for (Link link : receivers) {
             link.notice(head, message);
         }
-    }
-
-    /// Whether all nodes were told lately just what is to be told now. If not, they are now.
-    private boolean everybodyKnows(Facts.Heartbeat heartbeat) {
-        long now = millis();
-        if (heartbeat.groups().equals(toldAll) && now - toldAllAt < ALL_AFTER_MILLIS) {
-            return true;
-        }
-        toldAll = heartbeat.groups();
-        toldAllAt = now;
-        return false;
     }
 
     @Override
@@ -137,106 +118,73 @@ final class Heartbeats implements LinkService, AutoCloseable {
         try {
             Facts.Heartbeat heartbeat = Json.read(message, Facts.Heartbeat.class);
             if (from.peer().equals("node:" + heartbeat.node())) {
-                take(heartbeat, from.certificate());
+                note(heartbeat.node(), from.certificate());
+                change(() -> exchange.heard(heartbeat, millis()));
             }
         } catch (IOException e) {
             LOG.warn("{} sent a heartbeat that cannot be read: {}", from.peer(), e.getMessage());
         }
     }
 
-    private void take(Facts.Heartbeat heartbeat, PeerCertificate shown) {
-        long now = millis();
-        lock.lock();
-        try {
-            heard.heard(heartbeat, now);
-            certificates.put(
-                    heartbeat.node(),
-                    new Certificates.Certificate(
-                            shown.fingerprint(), shown.expires().toEpochMilli()));
-            if (counted != null) {
-                counted.heard(heartbeat, now);
-            }
-            heartbeat.groups().forEach((group, membership) -> {
-                if (membership.open().isPresent()) {
-                    lastOpenOn.put(group, heartbeat.node());
-                }
-            });
-        } finally {
-            lock.unlock();
-        }
+    private void note(String node, PeerCertificate shown) {
+        var certificate = new Certificates.Certificate(
+                shown.fingerprint(), shown.expires().toEpochMilli());
+        change(() -> certificates.put(node, certificate));
     }
 
-    /// A coordinator begins to count ages.
+    /// See [HeartbeatExchange#beginCounting].
     void count() {
-        lock.lock();
-        try {
-            counted = new HeartbeatTable(millis());
-        } finally {
-            lock.unlock();
-        }
+        change(() -> exchange.beginCounting(millis()));
     }
 
     /// What the coordinator knows at a tick.
-    Facts tick(boolean settling) {
-        long now = millis();
-        lock.lock();
-        try {
-            if (counted.tick(now)) {
+    Facts tick() {
+        return locked(() -> {
+            long now = millis();
+            if (exchange.tick(now)) {
                 LOG.warn("The coordinator's tick came late: it counts the nodes' silence anew.");
             }
-            Facts facts = counted.facts(now, settling);
+            Facts facts = exchange.counted(now);
             return facts.with(frontEnds.apply(facts.watchedMillis()));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /// What this node has heard, whoever coordinates.
-    Facts facts() {
-        lock.lock();
-        try {
-            return heard.facts(millis(), false);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /// The newest heartbeat of each node heard within the last second.
-    SortedMap<String, Facts.Heartbeat> peers() {
-        Facts facts = facts();
-        SortedMap<String, Facts.Heartbeat> peers = new TreeMap<>();
-        facts.nodes().forEach((node, heardNode) -> {
-            if (heardNode.ageMillis() <= Facts.DOWN_AFTER_MILLIS) {
-                peers.put(node, heardNode.heartbeat());
-            }
         });
-        return peers;
+    }
+
+    /// See [HeartbeatExchange#facts].
+    Facts facts() {
+        return locked(() -> exchange.facts(millis()));
+    }
+
+    /// See [HeartbeatExchange#peers].
+    SortedMap<String, Facts.Heartbeat> peers() {
+        return locked(() -> exchange.peers(millis()));
+    }
+
+    /// See [HeartbeatExchange#seenOpen].
+    SortedSet<String> seenOpen(ClusterImage known) {
+        return locked(() -> exchange.seenOpen(known));
     }
 
     /// Which certificate each node that was ever heard showed last.
     SortedMap<String, Certificates.Certificate> certificates() {
+        return locked(() -> new TreeMap<>(certificates));
+    }
+
+    private <T> T locked(Supplier<T> work) {
         lock.lock();
         try {
-            return new TreeMap<>(certificates);
+            return work.get();
         } finally {
             lock.unlock();
         }
     }
 
-    /// Virtual servers that this process has heard their present owner hold open.
-    SortedSet<String> seenOpen(ClusterImage image) {
-        SortedSet<String> seen = new TreeSet<>();
+    private void change(Runnable work) {
         lock.lock();
         try {
-            for (VirtualServer server : image.virtualServers().values()) {
-                if (server.permission().owner().equals(lastOpenOn.get(server.name()))) {
-                    seen.add(server.name());
-                }
-            }
+            work.run();
         } finally {
             lock.unlock();
         }
-        return seen;
     }
 
     @Override

@@ -10,19 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Coverage;
-import org.posthouse.cluster.Duty;
+import org.posthouse.cluster.DutyEffect;
 import org.posthouse.cluster.Facts;
-import org.posthouse.cluster.NodeDecisions;
 import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.ReplicaView;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.Route;
-import org.posthouse.cluster.Seat;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Gate;
@@ -54,7 +53,6 @@ import org.slf4j.LoggerFactory;
 /// replica is called by one thread at a time (see [Duties]); what tells of it by many.
 final class HostedServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostedServer.class);
-    private static final long OPEN_SECONDS_MAX = 5;
 
     private final String name;
     private final Surroundings around;
@@ -65,10 +63,8 @@ final class HostedServer implements AutoCloseable {
     private volatile Hosting hosting;
     private volatile SharedMail shared; // null unless this node has it
     private volatile boolean failed;
-    private volatile boolean opening;
     private volatile List<String> addresses = List.of();
     private final Coverage coverage = new Coverage();
-    private boolean reopened; // of the thread that carries out duties
 
     /// What all virtual servers of a node share.
     ///
@@ -182,18 +178,8 @@ final class HostedServer implements AutoCloseable {
     // ---- the replica
 
     /// @param witness whether this node is to keep the log alone
-    void form(List<Member> members, boolean witness) throws IOException {
-        int incarnation = members.stream()
-                .filter(member -> member.id().node().equals(around.node()))
-                .findFirst()
-                .orElseThrow(() -> new IOException(name + " is not to have a replica here"))
-                .id()
-                .incarnation();
+    void form(int incarnation, List<Member> members, boolean witness) throws IOException {
         LOG.info("{}: forming its storage group with {}", name, members);
-        if (around.remembered().held(name).isPresent()) {
-            // Joined by an image from before, to a virtual server of this name that was deleted since.
-            putAside();
-        }
         // Written before the folder exists: a replica that is gone later is never taken for one not made yet. A crash
         // in between costs one refill.
         around.remembered().hold(name, incarnation, witness);
@@ -204,7 +190,6 @@ final class HostedServer implements AutoCloseable {
     void join(int incarnation, boolean witness) throws IOException {
         LOG.info("{}: joining its storage group as {}.{}, to be filled", name, around.node(), incarnation);
         end(true);
-        reopened = false;
         around.remembered().hold(name, incarnation, witness);
         beginReplica(incarnation, (replica, listener) -> around.host()
                 .join(groupName(), new MemberId(around.node(), incarnation), replica, listener));
@@ -227,16 +212,11 @@ final class HostedServer implements AutoCloseable {
         }
     }
 
-    /// Opens a replica once more that went out of service while it ran: a failed disk may work again, and its folder
-    /// is whole. Once only; what fails twice is made anew.
+    /// Opens a replica once more that went out of service.
     ///
     /// @return whether it is in service again
-    boolean reopenOnce() throws IOException {
-        if (reopened || !isHere()) {
-            return false;
-        }
+    boolean closeAndReopen() throws IOException {
         LOG.info("{}: its replica here went out of service; opening it once more", name);
-        reopened = true;
         end(false);
         reopen();
         return !failed;
@@ -245,11 +225,6 @@ final class HostedServer implements AutoCloseable {
     /// Whether there are files of a replica, in service or not.
     boolean isHere() {
         return around.remembered().held(name).isPresent() && around.host().has(groupName());
-    }
-
-    /// It is no fault of its own that it is out of service: it may be opened once more.
-    void mayReopen() {
-        reopened = false;
     }
 
     void leave() throws IOException {
@@ -278,7 +253,6 @@ final class HostedServer implements AutoCloseable {
                 around.folder().resolveSibling("fulltext").resolve(name)); // what services made of it can be made anew
         around.remembered().drop(name);
         failed = false;
-        reopened = false;
         around.changed().run();
     }
 
@@ -287,7 +261,7 @@ final class HostedServer implements AutoCloseable {
     /// @param permitted whether it is still this node's to take
     /// @throws IOException if it cannot be had; then nothing of it is left here
     /// @throws UnopenableException if the folder is held, but what is in it cannot be opened
-    void takeOver(Duty.TakeOver duty, BooleanSupplier permitted) throws IOException {
+    void takeOver(DutyEffect.TakeOver duty, BooleanSupplier permitted) throws IOException {
         if (shared != null) {
             return;
         }
@@ -446,30 +420,15 @@ final class HostedServer implements AutoCloseable {
 
     // ---- ownership
 
-    /// Proposes `Open`.
+    /// Proposes `Open`; what comes of it shows at the gate.
     ///
     /// @param generation that the epoch is to have at least
-    void open(long version, long generation) {
-        Hosting now = hosting;
-        if (now == null || now.mail().isEmpty()) {
-            opening = false;
-            return;
-        }
-        opening = true;
-        // What comes of it shows at the gate.
+    Future<?> open(long version, long generation) throws IOException {
+        Mail mail = Optional.ofNullable(hosting)
+                .flatMap(Hosting::mail)
+                .orElseThrow(() -> new IOException("its mail is not here any more"));
         SharedMail folder = shared;
-        var unused = now.mail()
-                .get()
-                .store()
-                .proposeOpen(version, generation + (folder == null ? 0 : folder.number()))
-                .orTimeout(OPEN_SECONDS_MAX, TimeUnit.SECONDS)
-                .whenComplete((done, failure) -> {
-                    opening = false;
-                    if (failure != null) {
-                        LOG.info("{}: could not be opened here: {}", name, failure.getMessage());
-                    }
-                    around.changed().run();
-                });
+        return mail.store().proposeOpen(version, generation + (folder == null ? 0 : folder.number()));
     }
 
     private void raise(StoreService mail) {
@@ -477,16 +436,6 @@ final class HostedServer implements AutoCloseable {
             LOG.debug("{}: tried again: {}", name, failure.getMessage());
             return null;
         });
-    }
-
-    /// Marks that an `Open` is about to be proposed: its room is taken from now on.
-    void reserve() {
-        opening = true;
-    }
-
-    /// What [#reserve] marked does not come.
-    void giveUpOpening() {
-        opening = false;
     }
 
     Optional<Route> route() {
@@ -510,52 +459,32 @@ final class HostedServer implements AutoCloseable {
 
     // ---- what others are told
 
-    /// For the node's own decisions; empty if there never was a replica here.
-    Optional<NodeDecisions.LocalGroup> local() {
+    /// Empty if there is no replica here, and none is remembered.
+    Optional<ReplicaView> view() {
         Hosting now = hosting;
         if (now == null) {
-            var held = around.remembered().held(name);
-            return held.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new NodeDecisions.LocalGroup(held.getAsInt(), false, false, List.of(), false, false));
+            return around.remembered().held(name).stream()
+                    .mapToObj(ReplicaView::unopened)
+                    .findFirst();
         }
         GroupMember.View view = now.member().view();
-        return Optional.of(new NodeDecisions.LocalGroup(
+        Optional<StorageGroup> group = now.mail().map(Mail::group);
+        boolean purged = group.isEmpty() && view.logStartIndex() > 0;
+        return Optional.of(new ReplicaView(
+                shared == null ? ReplicaView.Kind.LOCAL : ReplicaView.Kind.SHARED,
                 now.incarnation(),
-                !failed && (shared == null || around.leases().acknowledged()),
+                failed,
                 view.leading(),
-                seats(view.members()),
-                gate().flatMap(Gate::epoch).isPresent(),
-                opening,
-                shared != null));
-    }
-
-    /// For heartbeats.
-    Optional<Facts.Membership> membership() {
-        Hosting now = hosting;
-        if (now == null) {
-            return Optional.empty();
-        }
-        GroupMember.View view = now.member().view();
-        Optional<OpenEpoch> open = gate().flatMap(Gate::epoch).map(epoch -> OpenEpoch.parse(epoch.toString()));
-        return Optional.of(new Facts.Membership(
-                now.incarnation(),
-                view.leading(),
-                open,
-                group().flatMap(StorageGroup::openedBy)
-                        .map(OpenedBy::imageVersion)
-                        .orElse(0L),
+                Members.seats(view.members()),
+                view.settled(),
                 view.committed(),
                 // While its Raft server is being started anew a replica neither votes nor leads, whatever it holds.
                 view.failure().isPresent() ? -1 : view.applied().index(),
-                told(view),
-                failed,
-                services.states(),
-                Math.max(
-                        0,
-                        now.mail().isEmpty() && view.logStartIndex() > 0
-                                ? view.logStartIndex() - 1
-                                : view.snapshotIndex())));
+                Math.max(0, purged ? view.logStartIndex() - 1 : view.snapshotIndex()),
+                group.flatMap(mail -> mail.gate().epoch()).map(epoch -> OpenEpoch.parse(epoch.toString())),
+                group.flatMap(StorageGroup::openedBy)
+                        .map(OpenedBy::imageVersion)
+                        .orElse(0L)));
     }
 
     /// On a witness: lets go of what the full replicas have in their snapshots. By one thread at a time.
@@ -565,22 +494,6 @@ final class HostedServer implements AutoCloseable {
             Coverage.Upto upto = coverage.upto(image, name, peers);
             now.member().covered(upto.byAll(), upto.byOne());
         }
-    }
-
-    /// The configuration as a leader tells it to others: only once it is committed. By one that is not, the coordinator
-    /// would take a change of replicas for done, and a node would delete one that may still be needed.
-    static List<Seat> told(GroupMember.View view) {
-        return view.leading() && view.settled() ? seats(view.members()) : List.of();
-    }
-
-    static List<Seat> seats(List<Member> members) {
-        return members.stream()
-                .map(member -> new Seat(
-                        member.id().node(),
-                        member.id().incarnation(),
-                        member.role() == Member.Role.VOTER,
-                        member.priority()))
-                .toList();
     }
 
     @Override

@@ -40,11 +40,8 @@ final class InputLog implements AutoCloseable {
         this.folder = folder;
     }
 
-    /// Keeps one input.
-    ///
-    /// @param image that was decided upon
-    /// @param applied whether the events were accepted upon it
-    void keep(ClusterImage image, Command command, long now, Decision decision, boolean applied) {
+    /// Keeps a decision whose events, if it has any, were accepted.
+    void keep(ClusterImage image, Command command, long now, Decision decision) {
         boolean quiet = command instanceof Command.Tick && decision.events().isEmpty();
         if (quiet && now - quietTickAt < QUIET_TICK_MILLIS && now >= quietTickAt) {
             return;
@@ -60,7 +57,7 @@ final class InputLog implements AutoCloseable {
                 written = version < 0 ? 0 : written;
             }
             line(new Replay.Step(Optional.empty(), now, Optional.of(command), Optional.of(decision)));
-            version = applied && !decision.events().isEmpty() ? image.version() + 1 : image.version();
+            version = decision.events().isEmpty() ? image.version() : image.version() + 1;
             out.flush();
         } catch (IOException e) {
             // Coordinating matters more than being able to explain it later.

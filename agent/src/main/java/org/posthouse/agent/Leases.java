@@ -9,7 +9,6 @@ import org.posthouse.cluster.Facts;
 import org.posthouse.cluster.LeaseAnswer;
 import org.posthouse.cluster.LeaseWord;
 import org.posthouse.cluster.NodeLease;
-import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Links;
@@ -44,11 +43,9 @@ final class Leases implements LinkService, OwnershipAuthority {
 
     /// What a heartbeat with these memberships says.
     LeaseWord say(SortedMap<String, Facts.Membership> groups) {
-        SortedMap<String, OpenEpoch> open = new TreeMap<>();
-        groups.forEach((group, membership) -> membership.open().ifPresent(epoch -> open.put(group, epoch)));
         lock.lock();
         try {
-            return lease.say(open, clock.getAsLong());
+            return lease.say(Facts.open(groups), clock.getAsLong());
         } finally {
             lock.unlock();
         }

@@ -6,37 +6,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
-import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.Facts;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.LoginOffer;
 import org.posthouse.cluster.NewsOffer;
 import org.posthouse.cluster.NodeAddresses;
+import org.posthouse.cluster.NodeView;
 import org.posthouse.cluster.Pop3Offer;
 import org.posthouse.cluster.PublicAddresses;
+import org.posthouse.cluster.ReplicaView;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceType;
-import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Route;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.Witness;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
 import org.posthouse.link.LinkServer;
@@ -70,7 +66,19 @@ public final class NodeAgent implements AutoCloseable {
     private static final long HOUSEKEEPING_SECONDS = 1;
     private static final Duration NEWEST_IMAGE_WITHIN = Duration.ofSeconds(2);
 
-    private final Parts parts;
+    private final NodeSettings settings;
+    private final long started = Heartbeats.millis();
+    private final long process = System.currentTimeMillis();
+    private final FrontEndTable frontEnds = new FrontEndTable(Heartbeats::millis);
+    private final DiskWatch disk;
+    private final FormatHold formatHold;
+    private final NodeMemory remembered;
+    private final Links links;
+    private final Heartbeats heartbeats;
+    private final Leases leases;
+    private final ClusterMember cluster;
+    private final HostedServers servers;
+    private final TypeDeclaration declaration;
     private final LinkServer server;
     private final RatisHost host;
     private final StoreMemory memory;
@@ -81,215 +89,39 @@ public final class NodeAgent implements AutoCloseable {
     private final ScheduledValidation validation;
     private final ScheduledExecutorService timer;
     private volatile OperatorSubmissions submissions = (_, _, _, _, next) -> next.submit();
+    private volatile Consumer<String> leaving = _ -> {};
     private Certificates refused = Certificates.NONE; // of the thread that applies changes of the image
-
-    /// What the parts of an agent share.
-    static final class Parts {
-        private final NodeSettings settings;
-        private final List<ResourceType<ServiceContext>> types;
-        private final long started = Heartbeats.millis();
-        private final long process = System.currentTimeMillis();
-        private final SortedMap<String, HostedServer> servers = new ConcurrentSkipListMap<>();
-        private final FrontEndTable frontEnds = new FrontEndTable(Heartbeats::millis);
-        private volatile Consumer<String> leaving = _ -> {};
-        private final DiskWatch disk;
-        private NodeMemory remembered;
-        private FormatHold formatHold;
-        private Links links;
-        private Heartbeats heartbeats;
-        private Leases leases;
-        private ClusterMember cluster;
-        private HostedServer.Surroundings around;
-        private ClusterImage met = ClusterImage.EMPTY; // last; of the duties' thread
-
-        private Parts(NodeSettings settings, List<ResourceType<ServiceContext>> types) {
-            this.settings = settings;
-            this.types = types;
-            this.disk = new DiskWatch(settings.folder().resolve("agent"), Heartbeats::millis);
-        }
-
-        NodeSettings settings() {
-            return settings;
-        }
-
-        NodeMemory memory() {
-            return remembered;
-        }
-
-        Links links() {
-            return links;
-        }
-
-        Heartbeats heartbeats() {
-            return heartbeats;
-        }
-
-        void leaving(String virtualServer) {
-            leaving.accept(virtualServer);
-        }
-
-        FrontEndTable frontEnds() {
-            return frontEnds;
-        }
-
-        Leases leases() {
-            return leases;
-        }
-
-        ClusterMember cluster() {
-            return cluster;
-        }
-
-        /// See [OwnershipAuthority#note].
-        String note() {
-            return around.ownershipAuthority().note();
-        }
-
-        Collection<HostedServer> servers() {
-            return servers.values();
-        }
-
-        /// The virtual server of that name, if it was heard of here.
-        Optional<HostedServer> known(String name) {
-            return Optional.ofNullable(servers.get(name));
-        }
-
-        HostedServer server(String name) {
-            return servers.computeIfAbsent(name, created -> new HostedServer(created, around));
-        }
-
-        long processAgeMillis() {
-            return Heartbeats.millis() - started;
-        }
-
-        /// What this node tells of the types of resources that it knows.
-        List<ResourceTypeFacts> typeFacts() {
-            return Stream.concat(
-                            Stream.of(ResourceTypeFacts.STORAGE_GROUP),
-                            types.stream().map(ResourceType::facts))
-                    .toList();
-        }
-
-        /// Makes ready what an image names: services of each virtual server, links to each node. Images of one process
-        /// are never older than those before.
-        void meet(ClusterImage image) {
-            if (image.version() == met.version()) {
-                return;
-            }
-            for (VirtualServer server : met.virtualServers().values()) {
-                if (!image.virtualServers().containsKey(server.name())) {
-                    follow(server.withoutResources()); // It was deleted.
-                }
-            }
-            met = image;
-            boolean witness = Witness.is(image, settings.node());
-            image.virtualServers().values().forEach(known -> follow(witness ? known.withoutResources() : known));
-            if (image.created()) {
-                Map<String, InetSocketAddress> peers = new TreeMap<>();
-                image.nodes().values().stream()
-                        .filter(node -> !node.name().equals(settings.node()))
-                        .forEach(node ->
-                                peers.put("node:" + node.name(), new InetSocketAddress(node.host(), node.linkPort())));
-                links.peers(peers);
-            }
-        }
-
-        private void follow(VirtualServer server) {
-            server(server.name()).follow(server, types);
-        }
-
-        private Facts.Heartbeat heartbeat() {
-            TreeMap<String, Facts.Membership> groups = new TreeMap<>();
-            // A release that knows no witness does not know the word either.
-            boolean witnessed = Witness.present(cluster.replica().image());
-            for (HostedServer hosted : servers.values()) {
-                hosted.lease();
-                hosted.membership().ifPresent(known -> groups.put(hosted.name(), witnessed ? known : known.with(0)));
-            }
-            cluster.member().ifPresent(member -> {
-                GroupMember.View view = member.view();
-                groups.put(
-                        ClusterImage.CLUSTER_GROUP,
-                        new Facts.Membership(
-                                cluster.incarnation(),
-                                view.leading(),
-                                Optional.empty(),
-                                0,
-                                view.committed(),
-                                view.applied().index(),
-                                HostedServer.told(view),
-                                cluster.failed(),
-                                new TreeMap<>()));
-            });
-            Facts.Heartbeat heartbeat = new Facts.Heartbeat(
-                    settings.node(),
-                    remembered.incarnation(),
-                    process,
-                    processAgeMillis(),
-                    groups,
-                    formatHold.level(),
-                    leases.say(groups));
-            boolean readable = cluster.replica().image().featureLevel() >= Disk.LEVEL;
-            heartbeat = readable ? heartbeat.with(disk.told()) : heartbeat;
-            return cluster.coordinates()
-                    ? heartbeat.telling(Facts.outdated(cluster.replica().image(), heartbeats.peers()))
-                    : heartbeat;
-        }
-    }
+    private ClusterImage followed = ClusterImage.EMPTY; // of the duties' thread
 
     private NodeAgent(NodeSettings settings, List<ResourceType<ServiceContext>> types) throws IOException {
+        this.settings = settings;
         Path folder = settings.folder();
         Files.createDirectories(folder.resolve("store"));
-        parts = new Parts(settings, types);
-        parts.formatHold = new FormatHold(folder);
-        parts.remembered = new NodeMemory(folder.resolve("agent"));
-        parts.links = new Links(settings.identity(), settings.services(), settings.links());
-        parts.heartbeats = new Heartbeats(
+        disk = new DiskWatch(folder.resolve("agent"), Heartbeats::millis);
+        formatHold = new FormatHold(folder);
+        remembered = new NodeMemory(folder.resolve("agent"));
+        links = new Links(settings.identity(), settings.services(), settings.links());
+        heartbeats = new Heartbeats(
                 settings.clusterId().toString(),
-                parts.links,
-                parts::heartbeat,
-                () -> parts.cluster.coordinator(),
-                parts.frontEnds::facts);
+                links,
+                this::heartbeat,
+                this::image,
+                this::coordinator,
+                frontEnds::facts);
         memory = new StoreMemory();
-        SnapshotTransfer snapshots = new SnapshotTransfer(parts.links, this::host);
-        BodyTransfer bodies = new BodyTransfer(parts.links, this::group);
+        SnapshotTransfer snapshots = new SnapshotTransfer(links, this::host);
+        BodyTransfer bodies = new BodyTransfer(links, this::group);
         host = RatisHost.start(replicationSettings(settings, snapshots));
         routes = new RouteAnnouncer(this::knownRoutes);
-        duties = new Duties(parts);
-        Runnable changed = () -> {
-            duties.nudge();
-            parts.heartbeats.nudge();
-        };
-        parts.leases = new Leases(settings.node(), parts.links, new HolderClock(), parts.process, () -> parts.servers()
-                .forEach(HostedServer::lease));
-        parts.cluster = new ClusterMember(
-                settings, host, parts.remembered, parts.links, parts.heartbeats, parts.leases, changed);
-        parts.around = new HostedServer.Surroundings(
-                settings.node(),
-                folder.resolve("store"),
-                host,
-                memory,
-                settings.store().withFatal(cause -> {
-                    try {
-                        parts.disk.announce(cause);
-                    } finally {
-                        settings.store().fatal().accept(cause);
-                    }
-                }),
-                parts.remembered,
-                changed,
-                routes,
-                parts.leases,
-                settings.ownershipAuthority().orElse(parts.leases),
-                bodies,
-                new StoreNames(
-                        () -> parts.cluster.replica().image().directory(),
-                        () -> parts.cluster.linearizable(NEWEST_IMAGE_WITHIN).directory()),
-                () -> StoreLevels.of(image()),
-                settings.halt());
-        status = new StatusGatherer(parts);
-        tests = new NodeTests(parts, routes);
-        validation = new ScheduledValidation(parts, tests);
+        leases = new Leases(settings.node(), links, new HolderClock(), process, this::leaseGranted);
+        cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
+        servers = new HostedServers(surroundings(bodies), types);
+        declaration = new TypeDeclaration(settings.node(), types, cluster);
+        DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));
+        duties = new Duties(this::followImage, this::view, worker);
+        status = new StatusGatherer(settings.node(), cluster, servers, heartbeats, links, frontEnds, authority());
+        tests = new NodeTests(settings, cluster, links, authority(), routes);
+        validation = new ScheduledValidation(settings.node(), cluster, links, tests);
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("agent-timer").factory());
         register(settings.services(), snapshots, bodies);
@@ -300,28 +132,69 @@ public final class NodeAgent implements AutoCloseable {
                 settings.links());
     }
 
+    private HostedServer.Surroundings surroundings(BodyTransfer bodies) {
+        return new HostedServer.Surroundings(
+                settings.node(),
+                settings.folder().resolve("store"),
+                host,
+                memory,
+                settings.store().withFatal(cause -> {
+                    try {
+                        disk.announce(cause);
+                    } finally {
+                        settings.store().fatal().accept(cause);
+                    }
+                }),
+                remembered,
+                this::changed,
+                routes,
+                leases,
+                authority(),
+                bodies,
+                new StoreNames(() -> image().directory(), () -> cluster.linearizable(NEWEST_IMAGE_WITHIN)
+                        .directory()),
+                () -> StoreLevels.of(image()),
+                settings.halt());
+    }
+
+    private OwnershipAuthority authority() {
+        return settings.ownershipAuthority().orElse(leases);
+    }
+
+    private Optional<String> coordinator() {
+        return cluster.coordinator();
+    }
+
+    private void leaseGranted() {
+        servers.all().forEach(HostedServer::lease);
+    }
+
+    /// Something has happened that duties or heartbeats should know of.
+    private void changed() {
+        duties.nudge();
+        heartbeats.nudge();
+    }
+
     private RatisHost host() {
         return host;
     }
 
     private void register(LinkServices services, SnapshotTransfer snapshots, BodyTransfer bodies) {
-        services.register(Heartbeats.KIND, LinkServices::nodes, parts.heartbeats);
+        services.register(Heartbeats.KIND, LinkServices::nodes, heartbeats);
         services.register(SnapshotTransfer.KIND, LinkServices::nodes, snapshots);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
-        services.register(Leases.KIND, LinkServices::nodes, parts.leases);
+        services.register(Leases.KIND, LinkServices::nodes, leases);
         services.register(
-                Evidence.KIND,
-                LinkServices::nodesAndOperators,
-                new Evidence(parts.settings.folder(), parts.settings.node()));
+                Evidence.KIND, LinkServices::nodesAndOperators, new Evidence(settings.folder(), settings.node()));
         services.register(NodeTests.KIND, LinkServices::nodesAndOperators, tests);
         services.registerVital(RouteAnnouncer.KIND, LinkServices::nodesAndFrontEnds, routes);
         services.register(
                 LoginFailure.WORD,
                 LinkServices::nodesAndFrontEnds,
                 new LoginFailures(failure -> routes.publish(failure)));
-        parts.frontEnds.whenBack(routes::repeatAddresses);
-        services.register(FrontEndTable.KIND, LinkServices::nodesAndFrontEnds, parts.frontEnds);
-        ControlServices.register(services, parts.cluster, status, parts.around.ownershipAuthority(), () -> submissions);
+        frontEnds.whenBack(routes::repeatAddresses);
+        services.register(FrontEndTable.KIND, LinkServices::nodesAndFrontEnds, frontEnds);
+        ControlServices.register(services, cluster, status, authority(), () -> submissions);
     }
 
     /// Starts the cluster service on this node: opens what its folder holds, and forms, or asks to be taken into,
@@ -336,26 +209,23 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     private void run() {
-        Map<String, InetSocketAddress> peers = new TreeMap<>();
-        parts.settings.peers().forEach((node, address) -> peers.put("node:" + node, address));
-        peers.remove("node:" + parts.settings.node());
-        parts.links.peers(peers);
-        parts.cluster.replica().listen(this::imageChanged);
-        parts.links.listen(new Neighbours());
-        parts.disk.start();
-        parts.heartbeats.start();
-        Thread.ofPlatform().daemon().name("cluster-group").start(parts.cluster::begin);
-        for (String group : parts.remembered.held().keySet()) {
-            parts.server(group).reopen();
+        linkTo(settings.peers());
+        cluster.replica().listen(this::imageChanged);
+        links.listen(new Neighbours());
+        disk.start();
+        heartbeats.start();
+        Thread.ofPlatform().daemon().name("cluster-group").start(cluster::begin);
+        for (String group : remembered.held().keySet()) {
+            servers.get(group).reopen();
         }
         duties.start();
         validation.start();
-        RemovedMail removed = new RemovedMail(parts);
+        RemovedMail removed = new RemovedMail(servers, cluster);
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
-                    parts.servers().forEach(hosted -> {
-                        hosted.tick(Retentions.of(image(), parts.heartbeats.facts(), hosted.name()));
-                        hosted.cover(image(), parts.heartbeats().peers());
+                    servers.all().forEach(hosted -> {
+                        hosted.tick(Retentions.of(image(), heartbeats.facts(), hosted.name()));
+                        hosted.cover(image(), heartbeats.peers());
                     });
                     removed.tick(image());
                 },
@@ -380,8 +250,8 @@ public final class NodeAgent implements AutoCloseable {
         @Override
         public void gone(String peer) {
             String node = node(peer);
-            parts.cluster().member().ifPresent(member -> ended(member, node));
-            parts.servers().forEach(server -> server.member().ifPresent(member -> ended(member, node)));
+            cluster.member().ifPresent(member -> ended(member, node));
+            servers.all().forEach(server -> server.member().ifPresent(member -> ended(member, node)));
         }
 
         private static String node(String peer) {
@@ -393,9 +263,68 @@ public final class NodeAgent implements AutoCloseable {
         }
     }
 
+    /// Makes ready what the image names: services of each virtual server, links to each node.
+    private void followImage() {
+        ClusterImage before = followed;
+        ClusterImage image = image();
+        if (image.version() != before.version()) {
+            followed = image;
+            servers.follow(before, image);
+            Map<String, InetSocketAddress> peers = new TreeMap<>();
+            image.nodes().forEach((name, node) -> peers.put(name, new InetSocketAddress(node.host(), node.linkPort())));
+            linkTo(peers);
+        }
+        declaration.follow(image);
+    }
+
+    private void linkTo(Map<String, InetSocketAddress> nodes) {
+        Map<String, InetSocketAddress> peers = new TreeMap<>();
+        nodes.forEach((node, address) -> peers.put("node:" + node, address));
+        peers.remove("node:" + settings.node());
+        links.peers(peers);
+    }
+
+    private NodeView view() {
+        SortedMap<String, ReplicaView> replicas = new TreeMap<>();
+        servers.all().forEach(hosted -> hosted.view().ifPresent(replica -> replicas.put(hosted.name(), replica)));
+        cluster.view().ifPresent(replica -> replicas.put(ClusterImage.CLUSTER_GROUP, replica));
+        ClusterImage image = image();
+        return new NodeView(
+                settings.node(),
+                remembered.incarnation(),
+                Heartbeats.millis() - started,
+                image,
+                replicas,
+                heartbeats.peers(),
+                heartbeats.seenOpen(image),
+                leases.acknowledged());
+    }
+
+    private Facts.Heartbeat heartbeat() {
+        SortedMap<String, Facts.Membership> groups = new TreeMap<>();
+        for (HostedServer hosted : servers.all()) {
+            hosted.lease();
+            hosted.view()
+                    .flatMap(replica -> replica.membership(hosted.services().states()))
+                    .ifPresent(membership -> groups.put(hosted.name(), membership));
+        }
+        cluster.view()
+                .flatMap(replica -> replica.membership(new TreeMap<>()))
+                .ifPresent(membership -> groups.put(ClusterImage.CLUSTER_GROUP, membership));
+        return new Facts.Heartbeat(
+                        settings.node(),
+                        remembered.incarnation(),
+                        process,
+                        Heartbeats.millis() - started,
+                        groups,
+                        formatHold.level(),
+                        leases.say(groups))
+                .with(disk.told());
+    }
+
     private void imageChanged(ClusterImage image) {
         if (image.created()) {
-            parts.settings.forming().ifPresent(forming -> forming.formed().run());
+            settings.forming().ifPresent(forming -> forming.formed().run());
             routes.publish(LoginOffer.of(image));
             routes.publish(NodeAddresses.of(image));
             routes.publish(Pop3Offer.of(image));
@@ -412,8 +341,8 @@ public final class NodeAgent implements AutoCloseable {
     private void refuse(Certificates certificates) {
         if (!certificates.equals(refused)) {
             refused = certificates;
-            parts.settings.identity().revocation().refuse(certificates.reasons());
-            parts.settings.identity().revocation().refuseByName(certificates::refusal);
+            settings.identity().revocation().refuse(certificates.reasons());
+            settings.identity().revocation().refuseByName(certificates::refusal);
             routes.publish(certificates.revoked());
         }
     }
@@ -453,7 +382,7 @@ public final class NodeAgent implements AutoCloseable {
                     .ifPresent(opened -> known.put(
                             virtualServer.name(), new Route(virtualServer.name(), opened.epoch(), opened.node())));
         }
-        for (HostedServer hosted : parts.servers()) {
+        for (HostedServer hosted : servers.all()) {
             hosted.route().ifPresent(route -> {
                 Route recorded = known.get(route.virtualServer());
                 if (recorded == null || route.epoch().compareTo(recorded.epoch()) > 0) {
@@ -466,30 +395,30 @@ public final class NodeAgent implements AutoCloseable {
 
     /// The replica of a virtual server in this process, if there is one.
     public Optional<StorageGroup> group(String virtualServer) {
-        return parts.known(virtualServer).flatMap(HostedServer::group);
+        return servers.known(virtualServer).flatMap(HostedServer::group);
     }
 
     /// Whether this node keeps the feature level from rising.
     public FormatHold formatHold() {
-        return parts.formatHold;
+        return formatHold;
     }
 
     /// The image as applied on this node: may be a little old.
     public ClusterImage image() {
-        return parts.cluster.replica().image();
+        return cluster.image();
     }
 
     /// Tells a listener, which returns at once, of this image and each later one.
     public void onImage(Consumer<ClusterImage> listener) {
         listener.accept(image());
-        parts.cluster.replica().listen(listener);
+        cluster.replica().listen(listener);
     }
 
     /// The image by a linearizable read: as it was at some instant after the call, or newer.
     ///
     /// @throws IOException if the cluster group does not answer in time (no quorum)
     public ClusterImage linearizableImage(Duration deadline) throws IOException {
-        return parts.cluster.linearizable(deadline);
+        return cluster.linearizable(deadline);
     }
 
     /// Has the coordinator decide a command, wherever it runs; tries again until the deadline while there is none.
@@ -497,7 +426,7 @@ public final class NodeAgent implements AutoCloseable {
     /// @return the answer, which may be a refusal
     /// @throws IOException if no coordinator answered in time; the command may have been carried out all the same
     public Reply submit(Command command, Duration deadline) throws IOException {
-        return parts.cluster.submit(command, deadline);
+        return cluster.submit(command, deadline);
     }
 
     /// How the cluster stands; asks the other nodes, 700 ms at most.
@@ -507,14 +436,14 @@ public final class NodeAgent implements AutoCloseable {
 
     /// The states of a virtual server's resources in this process; empty while this node does not own it.
     public Optional<SortedMap<String, ResourceState>> owned(String virtualServer) {
-        return parts.known(virtualServer)
+        return servers.known(virtualServer)
                 .filter(server -> server.route().isPresent())
                 .map(server -> server.services().states());
     }
 
     /// The mail of a virtual server, as its resources have it; empty while this node does not own it.
     public Optional<MailStore> ownedStore(String virtualServer) {
-        return parts.known(virtualServer)
+        return servers.known(virtualServer)
                 .filter(server -> server.owned().isPresent())
                 .map(HostedServer::store);
     }
@@ -523,7 +452,7 @@ public final class NodeAgent implements AutoCloseable {
     public void tell(LoginSuccess success) {
         routes.publish(success);
         Opening notice = new Opening(LoginSuccess.WORD, new TreeMap<>(Map.of("line", success.line())));
-        parts.links.standing().forEach(node -> node.notice(notice, new byte[0]));
+        links.standing().forEach(node -> node.notice(notice, new byte[0]));
     }
 
     /// Where this agent takes links.
@@ -533,7 +462,7 @@ public final class NodeAgent implements AutoCloseable {
 
     /// The front ends that this node has heard, as ways out for mail.
     public List<FrontEndExit> exits() {
-        return parts.frontEnds.exits();
+        return frontEnds.exits();
     }
 
     /// Says how [NodeTest#MAIL] is made, which needs the mail services.
@@ -555,12 +484,12 @@ public final class NodeAgent implements AutoCloseable {
     ///     chance to commit what the next owner would do again. It returns within two seconds. The move may fail
     ///     afterwards.
     public void beforeLeaving(Consumer<String> finish) {
-        parts.leaving = finish;
+        leaving = finish;
     }
 
     /// The links to the other nodes.
     public Links links() {
-        return parts.links;
+        return links;
     }
 
     /// Has all commands of operators go through that.
@@ -570,7 +499,7 @@ public final class NodeAgent implements AutoCloseable {
 
     /// Whether this node is the coordinator.
     public boolean coordinates() {
-        return parts.cluster.coordinates();
+        return cluster.coordinates();
     }
 
     /// Whether it was stopped.
@@ -581,17 +510,17 @@ public final class NodeAgent implements AutoCloseable {
     /// Stops everything here, in order; blocks until done. What this node owned fails over.
     @Override
     public void close() {
-        parts.servers().forEach(each -> parts.leaving(each.name()));
+        servers.all().forEach(each -> leaving.accept(each.name()));
         validation.close();
         routes.close();
         duties.close();
         timer.shutdown();
-        parts.cluster.close();
-        parts.heartbeats.close();
-        parts.disk.close();
-        parts.servers().forEach(HostedServer::close);
+        cluster.close();
+        heartbeats.close();
+        disk.close();
+        servers.all().forEach(HostedServer::close);
         host.close();
-        parts.links.close();
+        links.close();
         server.close();
         memory.close();
     }

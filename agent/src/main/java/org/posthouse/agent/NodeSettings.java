@@ -26,8 +26,7 @@ import org.posthouse.replication.RaftLimits;
 ///     whose folder was lost
 /// @param halt ends the process at once, for a reason: a leader with a hung disk that nobody outside can depose
 /// @param ownershipAuthority whose word counts for what must never be online twice, if not the coordinator's; the
-// cluster then has
-///     one node
+///     cluster then has one node
 public record NodeSettings(
         UUID clusterId,
         String node,

@@ -28,6 +28,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
+import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
 import org.posthouse.support.ClusterFacts.PathFacts;
 import org.posthouse.support.MailCheck;
@@ -49,7 +50,10 @@ final class NodeTests implements LinkService {
     private static final int CONNECT_MILLIS_MAX = 1000;
     private static final Duration NAMES_MAX = Duration.ofSeconds(5);
 
-    private final NodeAgent.Parts parts;
+    private final NodeSettings settings;
+    private final ClusterMember cluster;
+    private final Links links;
+    private final OwnershipAuthority authority;
     private final RouteAnnouncer routes;
     private final MachineReading machine = new MachineReading(Path.of("/"));
     private volatile Supplier<List<MailCheck>> mail = List::of;
@@ -76,8 +80,16 @@ final class NodeTests implements LinkService {
             SortedMap<String, String> sharedFolders,
             List<String> frontEnds) {}
 
-    NodeTests(NodeAgent.Parts parts, RouteAnnouncer routes) {
-        this.parts = parts;
+    NodeTests(
+            NodeSettings settings,
+            ClusterMember cluster,
+            Links links,
+            OwnershipAuthority authority,
+            RouteAnnouncer routes) {
+        this.settings = settings;
+        this.cluster = cluster;
+        this.links = links;
+        this.authority = authority;
         this.routes = routes;
     }
 
@@ -99,14 +111,13 @@ final class NodeTests implements LinkService {
         if (asked.equals(ECHO)) {
             return Long.toString(System.currentTimeMillis()).getBytes(StandardCharsets.US_ASCII);
         }
-        String node = head.fields().getOrDefault(NODE_FIELD, parts.settings().node());
-        return node.equals(parts.settings().node()) ? make(asked, from::up) : passOn(asked, node);
+        String node = head.fields().getOrDefault(NODE_FIELD, settings.node());
+        return node.equals(settings.node()) ? make(asked, from::up) : passOn(asked, node);
     }
 
     private byte[] passOn(String test, String node) throws IOException {
-        Link link = parts.links()
-                .link("node:" + node)
-                .orElseThrow(() -> new IOException(parts.settings().node() + " has no link to " + node));
+        Link link = links.link("node:" + node)
+                .orElseThrow(() -> new IOException(settings.node() + " has no link to " + node));
         return ask(link, node, test(test));
     }
 
@@ -147,7 +158,7 @@ final class NodeTests implements LinkService {
     }
 
     private ClusterImage image() {
-        return parts.cluster().replica().image();
+        return cluster.image();
     }
 
     private Machine machine() throws IOException {
@@ -161,20 +172,20 @@ final class NodeTests implements LinkService {
         return new Machine(
                 machine.boot(),
                 machine.hostName(),
-                Optional.of(InetAddress.getByName(parts.settings().host()).isLoopbackAddress()),
+                Optional.of(InetAddress.getByName(settings.host()).isLoopbackAddress()),
                 machine.mount(folder()).map(MachineReading.Mount::device),
                 machine.platform(),
                 machine.limits(),
                 machine.interfaces(),
-                MachineReading.certificates(parts.settings().identity().folder()),
+                MachineReading.certificates(settings.identity().folder()),
                 machine.duties(),
-                parts.note(),
+                authority.note(),
                 shared,
                 routes.frontEnds());
     }
 
     private Path folder() throws IOException {
-        return parts.settings().folder().toRealPath();
+        return settings.folder().toRealPath();
     }
 
     private NodeFacts.Folder folder(BooleanSupplier goOn) throws IOException {
@@ -245,7 +256,7 @@ final class NodeTests implements LinkService {
     // ---- paths
 
     private List<PathFacts> paths(BooleanSupplier goOn) {
-        String self = parts.settings().node();
+        String self = settings.node();
         List<PathFacts> paths = new ArrayList<>();
         for (Node node : image().nodes().values()) {
             if (!node.name().equals(self) && goOn.getAsBoolean()) {
@@ -257,7 +268,7 @@ final class NodeTests implements LinkService {
 
     private PathFacts path(String self, Node to, BooleanSupplier goOn) {
         Optional<Boolean> port = Optional.of(takesConnections(to));
-        Optional<Link> link = parts.links().link("node:" + to.name());
+        Optional<Link> link = links.link("node:" + to.name());
         if (link.isEmpty()) {
             return new PathFacts(
                     self, to.name(), "", false, 0, 0, Optional.empty(), Optional.empty(), Optional.empty(), port);

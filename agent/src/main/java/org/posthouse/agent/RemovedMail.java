@@ -21,11 +21,13 @@ final class RemovedMail {
     private static final Logger LOG = LoggerFactory.getLogger(RemovedMail.class);
     private static final Duration WITHIN = Duration.ofSeconds(20);
 
-    private final NodeAgent.Parts parts;
+    private final HostedServers servers;
+    private final ClusterMember cluster;
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    RemovedMail(NodeAgent.Parts parts) {
-        this.parts = parts;
+    RemovedMail(HostedServers servers, ClusterMember cluster) {
+        this.servers = servers;
+        this.cluster = cluster;
     }
 
     /// Has what is due be done; returns at once.
@@ -46,7 +48,7 @@ final class RemovedMail {
     }
 
     private Optional<StoreService> owned(Removed removed) {
-        return parts.known(removed.user().virtualServer()).flatMap(HostedServer::owned);
+        return servers.known(removed.user().virtualServer()).flatMap(HostedServer::owned);
     }
 
     private void settle(Removed removed, StoreService store) {
@@ -67,7 +69,7 @@ final class RemovedMail {
             }
         }
         try {
-            var _ = parts.cluster().submit(new Command.ReportSettled(stored, failure), WITHIN);
+            var _ = cluster.submit(new Command.ReportSettled(stored, failure), WITHIN);
         } catch (IOException e) {
             LOG.info(
                     "that the mail of {} is settled is told again: {}",

@@ -12,6 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Command;
 import org.posthouse.link.Link;
+import org.posthouse.link.Links;
 import org.posthouse.support.Catalog;
 import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.Comparison;
@@ -30,12 +31,17 @@ final class ScheduledValidation implements AutoCloseable {
             Long.getLong("posthouse.validation.after", Duration.ofHours(1).toSeconds()));
     private static final Duration NOTE_MAX = Duration.ofSeconds(10);
 
-    private final NodeAgent.Parts parts;
+    private final String self;
+    private final ClusterMember cluster;
+    private final Links links;
     private final NodeTests tests;
+    private final long started = Heartbeats.millis();
     private final ScheduledExecutorService timer;
 
-    ScheduledValidation(NodeAgent.Parts parts, NodeTests tests) {
-        this.parts = parts;
+    ScheduledValidation(String self, ClusterMember cluster, Links links, NodeTests tests) {
+        this.self = self;
+        this.cluster = cluster;
+        this.links = links;
         this.tests = tests;
         this.timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("validation").factory());
@@ -48,9 +54,9 @@ final class ScheduledValidation implements AutoCloseable {
 
     private void look() {
         try {
-            ClusterImage image = parts.cluster().replica().image();
-            if (parts.cluster().coordinates()
-                    && parts.processAgeMillis() >= AFTER_START.toMillis()
+            ClusterImage image = cluster.image();
+            if (cluster.coordinates()
+                    && Heartbeats.millis() - started >= AFTER_START.toMillis()
                     && due(image, System.currentTimeMillis())) {
                 run();
             }
@@ -76,29 +82,24 @@ final class ScheduledValidation implements AutoCloseable {
     ///
     /// @throws IOException if it could not be noted
     void run() throws IOException {
-        ClusterImage image = parts.cluster().replica().image().named();
+        ClusterImage image = cluster.image().named();
         ClusterFacts facts = new FactsGatherer(this::ask, text -> LOG.debug("validation: {}", text))
                 .gather(image, Arrays.asList(NodeTest.values()), List.of());
-        Report report = Report.of(
-                facts,
-                Catalog.builtIn(),
-                System.currentTimeMillis(),
-                parts.settings().node());
+        Report report = Report.of(facts, Catalog.builtIn(), System.currentTimeMillis(), self);
         TreeSet<String> findings = new TreeSet<>();
         for (Rule.Verdict verdict : report.with(Rule.Outcome.BROKEN)) {
             verdict.findings().forEach(finding -> findings.add(Comparison.key(verdict.rule(), finding)));
         }
         var found = new ClusterSettings.Validation(report.at(), report.level().text(), List.copyOf(findings));
-        parts.cluster().submit(new Command.NoteValidation(found), NOTE_MAX);
+        cluster.submit(new Command.NoteValidation(found), NOTE_MAX);
         LOG.info("Validated: {}", report.summary());
     }
 
     private byte[] ask(String node, NodeTest test) throws IOException {
-        if (node.equals(parts.settings().node())) {
+        if (node.equals(self)) {
             return tests.make(test.text(), () -> true);
         }
-        Link link =
-                parts.links().link("node:" + node).orElseThrow(() -> new IOException("there is no link to " + node));
+        Link link = links.link("node:" + node).orElseThrow(() -> new IOException("there is no link to " + node));
         return NodeTests.ask(link, node, test);
     }
 

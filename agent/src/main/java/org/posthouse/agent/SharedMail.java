@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.Duty;
+import org.posthouse.cluster.DutyEffect;
 import org.posthouse.cluster.SharedStorage;
-import org.posthouse.cluster.VirtualServer;
 import org.posthouse.mailstore.StoreContents;
 import org.posthouse.replication.GroupContents;
 import org.posthouse.replication.SharedFolder;
@@ -31,7 +29,7 @@ record SharedMail(SharedFolder folder) implements AutoCloseable {
     /// @param permitted whether it is still this node's to take
     /// @param lost told if another takes it, or the folder cannot be reached any more
     /// @throws IOException if the folder cannot be had, and why
-    static SharedMail takeOver(Duty.TakeOver duty, String node, BooleanSupplier permitted, Consumer<String> lost)
+    static SharedMail takeOver(DutyEffect.TakeOver duty, String node, BooleanSupplier permitted, Consumer<String> lost)
             throws IOException {
         Path folder = Path.of(duty.storage().folder());
         check(duty.group(), duty.storage(), folder);
@@ -51,12 +49,6 @@ record SharedMail(SharedFolder folder) implements AutoCloseable {
                 permitted,
                 lost,
                 SharedFolder.Times.DEFAULT)));
-    }
-
-    /// Whether an image says that a node is to have it.
-    static boolean isFor(String node, String group, ClusterImage image) {
-        VirtualServer server = image.virtualServers().get(group);
-        return server != null && server.wanted() && server.permission().owner().equals(node);
     }
 
     private static void check(String group, SharedStorage storage, Path folder) throws IOException {

@@ -30,6 +30,7 @@ import org.posthouse.cluster.Survival;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.link.Link;
+import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Digest;
 import org.slf4j.Logger;
@@ -48,7 +49,13 @@ final class StatusGatherer {
     private static final List<String> STATES =
             Stream.of(GroupState.values()).map(state -> " is " + state.text()).toList();
 
-    private final NodeAgent.Parts parts;
+    private final String self;
+    private final ClusterMember cluster;
+    private final HostedServers servers;
+    private final Heartbeats heartbeats;
+    private final Links links;
+    private final FrontEndTable frontEnds;
+    private final OwnershipAuthority authority;
 
     /// What a node says of itself.
     ///
@@ -72,8 +79,21 @@ final class StatusGatherer {
         }
     }
 
-    StatusGatherer(NodeAgent.Parts parts) {
-        this.parts = parts;
+    StatusGatherer(
+            String self,
+            ClusterMember cluster,
+            HostedServers servers,
+            Heartbeats heartbeats,
+            Links links,
+            FrontEndTable frontEnds,
+            OwnershipAuthority authority) {
+        this.self = self;
+        this.cluster = cluster;
+        this.servers = servers;
+        this.heartbeats = heartbeats;
+        this.links = links;
+        this.frontEnds = frontEnds;
+        this.authority = authority;
     }
 
     /// This node's own part.
@@ -81,7 +101,7 @@ final class StatusGatherer {
     /// @param certificate whether to tell when its certificate ends
     Local local(boolean certificate) {
         SortedMap<String, SortedMap<Long, String>> digests = new TreeMap<>();
-        for (HostedServer server : parts.servers()) {
+        for (HostedServer server : servers.all()) {
             server.group().ifPresent(group -> {
                 SortedMap<Long, String> byIndex = new TreeMap<>();
                 for (Digest digest : group.digests()) {
@@ -91,19 +111,18 @@ final class StatusGatherer {
             });
         }
         return new Local(
-                parts.settings().node(),
+                self,
                 ProcessHandle.current().pid(),
                 digests,
-                Optional.of(parts.links().certificate())
-                        .filter(_ -> certificate)
-                        .map(own -> own.expires().toEpochMilli()));
+                Optional.of(links.certificate()).filter(_ -> certificate).map(own -> own.expires()
+                        .toEpochMilli()));
     }
 
     /// The whole report; takes 700 ms at most when nodes do not answer.
     StatusReport gather() {
-        ClusterImage groups = parts.cluster().replica().image();
+        ClusterImage groups = cluster.image();
         ClusterImage recorded = groups.named();
-        Facts facts = groups.named(parts.heartbeats().facts());
+        Facts facts = groups.named(heartbeats.facts());
         // Without a quorum nothing is recorded; what this node hears itself is shown all the same.
         ClusterImage image = Coordinator.seen(recorded, facts, System.currentTimeMillis());
         Map<String, Local> answers = new TreeMap<>();
@@ -121,7 +140,7 @@ final class StatusGatherer {
                 .filter(voter -> heard(facts, voter.node()).isPresent())
                 .count();
         int needed = Quorum.needed(voters.size());
-        String coordinator = parts.cluster().coordinator().orElse("");
+        String coordinator = cluster.coordinator().orElse("");
         // Just after a recovery the image does not say yet who votes; but somebody leads.
         boolean held = voters.isEmpty() ? !coordinator.isEmpty() : alive >= needed;
         var quorum = new StatusReport.QuorumStatus(voters.size(), alive, needed, held);
@@ -133,12 +152,12 @@ final class StatusGatherer {
                         recorded.version(),
                         coordinator,
                         quorum,
-                        parts.note(),
+                        authority.note(),
                         recorded.settings().validation()),
                 nodes,
                 servers,
                 frontEnds(image),
-                parts.frontEnds().addresses(image.frontEnds()),
+                frontEnds.addresses(image.frontEnds()),
                 image.directory().providers().problems(),
                 engines(image),
                 history.subList(Math.max(0, history.size() - EVENTS_SHOWN), history.size()));
@@ -159,11 +178,10 @@ final class StatusGatherer {
         Map<String, Local> answers = new ConcurrentSkipListMap<>();
         List<Thread> asking = new ArrayList<>();
         for (String node : image.nodes().keySet()) {
-            if (node.equals(parts.settings().node())) {
+            if (node.equals(self)) {
                 answers.put(node, local(true));
             } else {
-                parts.links()
-                        .link("node:" + node)
+                links.link("node:" + node)
                         .ifPresent(link -> asking.add(
                                 Thread.ofVirtual().name("status-of-" + node).start(() -> askOne(link, node, answers))));
             }
@@ -360,7 +378,7 @@ final class StatusGatherer {
     }
 
     private List<StatusReport.FrontEndStatus> frontEnds(ClusterImage image) {
-        return parts.frontEnds().status(image.frontEnds(), image.settings().sendsByFrontEnds()).stream()
+        return frontEnds.status(image.frontEnds(), image.settings().sendsByFrontEnds()).stream()
                 .filter(one -> !image.certificates().evicted(Outsider.FRONT_END + one.name()))
                 .toList();
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Facts;
 import org.posthouse.cluster.LeaseWord;
 import org.posthouse.link.Authority;
@@ -79,6 +80,7 @@ class HeartbeatsTest {
                     long number = made.incrementAndGet(); // told as its age
                     return new Facts.Heartbeat("n1", 1, 7, number, groups, 2, new LeaseWord(0, new TreeMap<>()));
                 },
+                () -> ClusterImage.EMPTY,
                 () -> known,
                 _ -> new TreeMap<>());
         open.add(heartbeats);

@@ -149,6 +149,13 @@ public record Facts(
         return outdated;
     }
 
+    /// The virtual servers that are open by these memberships, with their epochs.
+    public static SortedMap<String, OpenEpoch> open(SortedMap<String, Membership> groups) {
+        SortedMap<String, OpenEpoch> open = new TreeMap<>();
+        groups.forEach((group, membership) -> membership.open().ifPresent(epoch -> open.put(group, epoch)));
+        return open;
+    }
+
     /// A node's membership in one group.
     ///
     /// @param incarnation under which the node takes part in this group

@@ -1,9 +1,7 @@
 package org.posthouse.cluster;
 
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// The newest heartbeat of each node. Not thread-safe. Times are milliseconds of one monotonic clock, whatever its
 /// origin.
@@ -63,14 +61,14 @@ public final class HeartbeatTable {
         return new Facts(heard, now - countingSince, settling);
     }
 
-    /// Nodes heard within the last second.
-    public SortedSet<String> alive(long now) {
-        SortedSet<String> alive = new TreeSet<>();
+    /// The newest heartbeat of each node heard within the last second.
+    SortedMap<String, Facts.Heartbeat> recent(long now) {
+        SortedMap<String, Facts.Heartbeat> recent = new TreeMap<>();
         arrivals.forEach((node, arrival) -> {
             if (now - arrival.at() <= Facts.DOWN_AFTER_MILLIS) {
-                alive.add(node);
+                recent.put(node, arrival.heartbeat());
             }
         });
-        return alive;
+        return recent;
     }
 }

@@ -101,7 +101,8 @@ public final class NodeDecisions {
         return joined(group, replica.node(), replica.incarnation(), peers);
     }
 
-    private static boolean joined(String group, String node, int incarnation, SortedMap<String, Facts.Heartbeat> peers) {
+    private static boolean joined(
+            String group, String node, int incarnation, SortedMap<String, Facts.Heartbeat> peers) {
         Facts.Heartbeat heartbeat = peers.get(node);
         Facts.Membership membership =
                 heartbeat == null ? null : heartbeat.groups().get(group);

@@ -105,9 +105,9 @@ final class ReplicaPlanner {
         return stays ? Optional.empty() : newcomer(draft, server).filter(next -> Disks.well(draft.image(), next));
     }
 
-    /// Whether a replica is not to be begun, because of its disk. It is begun all the same where the virtual server has
-    /// to find its next owner, but not before lost replicas are made anew: it may never be filled, and holds up other
-    /// changes. Asked before planning one too, or each tick would give up what it then plans again.
+    /// Whether a replica is not to be begun, because of its disk. It is begun all the same where the virtual server
+    /// has to find its next owner, but not before lost replicas are made anew: it may never be filled, and holds up
+    /// other changes. Asked before planning one too, or each tick would give up what it then plans again.
     private static boolean avoided(Draft draft, String group, Replica planned) {
         if (betterPlace(draft, group, planned).isEmpty()) {
             return false;
@@ -119,11 +119,14 @@ final class ReplicaPlanner {
                 .filter(node -> !node.equals(owner) && image.nodes().get(node).up())
                 .filter(node -> OwnerPlanner.mayTake(image, server, node))
                 .toList();
-        boolean needed = server.move().filter(move -> move.target().equals(planned.node())).isPresent()
+        boolean needed = server.move()
+                        .filter(move -> move.target().equals(planned.node()))
+                        .isPresent()
                 || (takers.contains(planned.node()) && takers.stream().noneMatch(node -> Disks.well(image, node)));
         return !needed
                 || server.replicas().voters().stream()
-                        .filter(voter -> !voter.node().equals(owner) || image.nodes().get(owner).up())
+                        .filter(voter -> !voter.node().equals(owner)
+                                || image.nodes().get(owner).up())
                         .anyMatch(voter -> !Quorum.lives(image, draft.facts, group, voter));
     }
 

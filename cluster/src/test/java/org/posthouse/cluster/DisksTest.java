@@ -207,6 +207,18 @@ class DisksTest extends ModelStories {
         assertThat(server("vs1").replicas().on(third)).isFalse();
     }
 
+    /// Once it has given its own virtual server away, the full node is the only one with room for an heir.
+    @Test
+    void aReplicaForAnHeirOnAFullDiskIsNotPlannedAndGivenUpWithoutEnd() {
+        free("n2", 10);
+        await("n2 to be the heir", 100, () -> server("vs1").permission().heir().equals(Optional.of("n2")));
+        cluster.damage("n2", "vs1");
+        steps(200);
+        assertThat(told("was given up")).isEmpty();
+        assertThat(server("vs1").replicas().change()).isEmpty();
+        assertThat(server("vs1").replicas().voters()).hasSize(3).noneMatch(Replica::lost);
+    }
+
     // ---- the history
 
     @ParameterizedTest

@@ -20,9 +20,6 @@ enum Invariants {
     HEIR_HAS_ROOM {
         @Override
         void check(ModelCluster cluster, ClusterImage before) {
-            if (cluster.image.version() == before.version()) {
-                return;
-            }
             for (VirtualServer server : servers(cluster)) {
                 server.permission().heir().filter(heir -> server.formed()).ifPresent(heir -> assertThat(
                                 Room.on(cluster.image, heir, server))
@@ -96,6 +93,9 @@ enum Invariants {
     /// Checks all.
     static void checkAll(ModelCluster cluster, ClusterImage before) {
         for (Invariants each : values()) {
+            if (each != OPEN_HAVE_ROOM && cluster.image.version() == before.version()) {
+                continue; // The others are about the image alone.
+            }
             try {
                 each.check(cluster, before);
             } catch (AssertionError e) {

@@ -107,14 +107,13 @@ final class Mistakes {
         }
     }
 
-    /// A duty as a node carries it out.
-    Duty spoil(ModelNode node, Duty duty) {
-        boolean closed = duty instanceof Duty.HandOver || duty instanceof Duty.Wait;
-        return closed
+    /// An effect as a node carries it out.
+    DutyEffect spoil(ModelNode node, DutyEffect effect) {
+        return effect instanceof DutyEffect.Transfer
                         && made(Bug.OPENS_UNPERMITTED)
-                        && cluster.image.virtualServers().containsKey(duty.group())
-                        && !cluster.groups.get(duty.group()).openOn.equals(node.name)
-                ? new Duty.Open(duty.group(), node.known.version())
-                : duty;
+                        && cluster.image.virtualServers().containsKey(effect.group())
+                        && !cluster.groups.get(effect.group()).openOn.equals(node.name)
+                ? new DutyEffect.Open(effect.group(), node.known.version(), 0)
+                : effect;
     }
 }

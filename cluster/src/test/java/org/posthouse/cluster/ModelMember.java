@@ -2,6 +2,8 @@ package org.posthouse.cluster;
 
 /// One member of a [ModelGroup].
 final class ModelMember {
+    /// Entries on its disk.
     long stored;
-    boolean follower;
+    /// Whether it was ever in the group's configuration; until then it knows of none.
+    boolean seated;
 }

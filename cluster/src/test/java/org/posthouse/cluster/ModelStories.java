@@ -18,7 +18,7 @@ abstract class ModelStories {
         for (int step = 0; step < most && !holds.getAsBoolean(); step++) {
             cluster.step();
         }
-        assertThat(holds.getAsBoolean()).as(what + ": " + cluster.image).isTrue();
+        assertThat(holds.getAsBoolean()).as(() -> what + ": " + cluster.image).isTrue();
     }
 
     final VirtualServer server(String name) {

@@ -62,7 +62,7 @@ class PlanTest {
         ObjectMapper mapper = JsonNamesTest.mapper();
         String text = mapper.writeValueAsString(cluster.image);
         assertThat(mapper.readValue(text, ClusterImage.class)).isEqualTo(cluster.image);
-        for (ModelCluster.Kept kept : cluster.kept) {
+        for (CoordinatorMachine.Decided kept : cluster.kept) {
             String command = mapper.writeValueAsString(kept.command());
             assertThat(mapper.readValue(command, Command.class)).isEqualTo(kept.command());
             String decision = mapper.writeValueAsString(kept.decision());

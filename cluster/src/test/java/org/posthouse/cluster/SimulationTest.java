@@ -101,9 +101,9 @@ class SimulationTest {
             before = cluster.image;
         }
         assertThat(epochs(cluster))
-                .as("nothing moves unasked: " + story(cluster))
+                .as(() -> "nothing moves unasked: " + story(cluster))
                 .isEqualTo(epochs);
-        for (ModelCluster.Kept kept : cluster.kept) {
+        for (CoordinatorMachine.Decided kept : cluster.kept) {
             assertThat(Coordinator.decide(kept.image(), kept.command(), kept.now()))
                     .as("what was decided is decided again")
                     .isEqualTo(kept.decision());
@@ -156,8 +156,8 @@ class SimulationTest {
             long current = group.config.stream()
                     .filter(seat -> seat.votes() && !seat.node().equals(wiped))
                     .filter(seat -> cluster.nodes.get(seat.node()).alive
-                            && group.members.containsKey(ModelCluster.key(seat))
-                            && group.members.get(ModelCluster.key(seat)).stored >= group.committed)
+                            && group.members.containsKey(ModelGroup.key(seat))
+                            && group.members.get(ModelGroup.key(seat)).stored >= group.committed)
                     .count();
             if (!formed || !settled || current < Quorum.needed((int) voters)) {
                 return false;

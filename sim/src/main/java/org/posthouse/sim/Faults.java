@@ -24,6 +24,7 @@ final class Faults {
     private final World world;
     private final Operator operator;
     private boolean calm = true;
+    private long heldOffUntil;
     private int joined;
     private final SortedSet<String> gone = new TreeSet<>();
 
@@ -41,10 +42,17 @@ final class Faults {
     private void next() {
         world.time.after(100 + world.random.nextInt(BETWEEN_MILLIS), () -> {
             if (!calm) {
-                disturb();
+                if (world.time.now() >= heldOffUntil) {
+                    disturb();
+                }
                 next();
             }
         });
+    }
+
+    /// Nothing new breaks for a while.
+    void holdOff(long millis) {
+        heldOffUntil = world.time.now() + millis;
     }
 
     private int dice(int sides) {
@@ -79,6 +87,8 @@ final class Faults {
             breakResource();
         } else if (dice < 82) {
             join();
+        } else if (dice < 85) {
+            failReplica(node);
         } else {
             operator.command(node);
         }
@@ -305,6 +315,15 @@ final class Faults {
             count("damaged replicas", node, "has a damaged replica of " + group);
             node.disk().groups.remove(group);
         });
+    }
+
+    /// A replica goes out of service while its process runs; its files are whole.
+    private void failReplica(SimNode node) {
+        String group = groups().get(dice(groups().size()));
+        if (node.runs() && node.agent().member(group) != null && survived(node, List.of(group))) {
+            count("failed replicas", node, "has a replica of " + group + " that fails");
+            node.agent().member(group).fail();
+        }
     }
 
     /// The process ends, and what its disk holds of these groups is lost, if that is survived.

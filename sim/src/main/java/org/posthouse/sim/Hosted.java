@@ -1,20 +1,16 @@
 package org.posthouse.sim;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Coverage;
-import org.posthouse.cluster.Duty;
 import org.posthouse.cluster.Facts;
-import org.posthouse.cluster.NodeDecisions;
 import org.posthouse.cluster.OpenEpoch;
-import org.posthouse.cluster.ResourceState;
+import org.posthouse.cluster.ReplicaView;
 
-/// One virtual server on one node: its replica in this process, if there is one. What the agent's `HostedServer` is.
+/// One virtual server on one node: its replica in this process, if there is one.
 final class Hosted {
     /// Why a folder was not taken over, if it was had.
     static final String UNOPENABLE = "what is in it cannot be opened";
@@ -24,7 +20,6 @@ final class Hosted {
     private RaftMember member;
     private Store store;
     private boolean failed;
-    private boolean opening;
     private SimSharedMail shared;
     private final Coverage coverage = new Coverage();
 
@@ -42,47 +37,67 @@ final class Hosted {
         return Optional.ofNullable(store);
     }
 
-    /// Forms the group, joins it, or opens what is there.
-    void begin(RaftDisk disk) {
+    /// Remembers a new replica and begins it.
+    ///
+    /// @return whether the disk took it
+    boolean create(int incarnation, Config first, boolean witness) {
+        NodeDisk folder = agent.node().disk();
+        if (folder.full) {
+            return false;
+        }
+        folder.held.put(name, incarnation);
+        folder.groups.put(name, new RaftDisk(new Id(agent.node().name, incarnation), first, witness));
+        begin(folder.groups.get(name));
+        return true;
+    }
+
+    private void begin(RaftDisk disk) {
         failed = false;
-        opening = false;
         store = disk.witness ? null : new Store(agent, name, disk.self);
         member = new RaftMember(agent.node(), name, disk, store == null ? new WitnessLog(agent, name) : store);
         member.begin();
         agent.changed();
     }
 
-    /// Opens what is here from before, unless it is damaged.
-    void reopen() {
-        RaftDisk disk = agent.node().disk().groups.get(name);
-        if (disk != null && agent.lostVote(disk)) {
-            agent.node().disk().groups.remove(name);
-            disk = null;
-        }
-        if (disk == null || agent.node().disk().full) {
-            failed = true;
-        } else {
-            disk.mendVote();
+    /// Whether there are files of a replica, in service or not.
+    boolean isHere() {
+        NodeDisk folder = agent.node().disk();
+        return folder.held.containsKey(name) && folder.groups.containsKey(name);
+    }
+
+    /// Opens what is here from before.
+    ///
+    /// @return whether it is in service
+    boolean reopen() {
+        close();
+        RaftDisk disk = agent.node().mended(name);
+        if (disk != null && !agent.node().disk().full) {
             begin(disk);
         }
+        return member != null;
     }
 
     /// Ends what is here, and deletes it.
-    void leave() {
+    void delete() {
+        RaftDisk disk = agent.node().disk().groups.remove(name);
+        if (disk != null) {
+            agent.node().world.images.deleted(name, disk.self);
+        }
+        close();
+    }
+
+    private void close() {
         if (member != null) {
             member.close();
         }
         member = null;
         store = null;
-        agent.node().disk().groups.remove(name);
     }
 
+    /// The replica has gone out of service.
     void fail() {
         failed = true;
-    }
-
-    void opening(boolean now) {
-        opening = now;
+        agent.changed();
     }
 
     /// Null unless this node has the folder of one in shared mode.
@@ -94,14 +109,14 @@ final class Hosted {
     ///
     /// @param permitted whether it is still this node's to take
     /// @param done told nothing if that succeeded, else why it did not
-    void takeOver(Duty.TakeOver duty, BooleanSupplier permitted, Consumer<Optional<String>> done) {
+    void takeOver(boolean first, BooleanSupplier permitted, Consumer<Optional<String>> done) {
         if (shared != null) {
             done.accept(Optional.empty());
             return;
         }
         SimSharedMail[] mail = new SimSharedMail[1];
         SharedHolder holder = new SharedHolder(
-                agent.node().world.folders.disk(name), agent.node(), duty.first(), permitted, _ -> mail[0].fail());
+                agent.node().world.folders.disk(name), agent.node(), first, permitted, _ -> mail[0].fail());
         mail[0] = new SimSharedMail(agent, name, holder);
         holder.take(not -> {
             if (not.isPresent()) {
@@ -109,7 +124,6 @@ final class Hosted {
                 return;
             }
             shared = mail[0];
-            opening = false;
             shared.begin(begun -> {
                 if (begun) {
                     agent.changed();
@@ -141,52 +155,21 @@ final class Hosted {
         return store == null || failed ? Optional.empty() : store.latch();
     }
 
-    Optional<NodeDecisions.LocalGroup> local() {
+    Optional<ReplicaView> view() {
         if (shared != null) {
-            return Optional.of(shared.local(opening));
+            return Optional.of(shared.view());
         }
         if (member == null) {
-            Integer held = agent.node().disk().held.get(name);
-            return held == null
-                    ? Optional.empty()
-                    : Optional.of(new NodeDecisions.LocalGroup(held, false, false, List.of(), false, false));
+            return Optional.ofNullable(agent.node().disk().held.get(name)).map(ReplicaView::unopened);
         }
-        return Optional.of(new NodeDecisions.LocalGroup(
-                member.self().incarnation(), !failed, member.leads(), member.members(), latch().isPresent(), opening));
+        return Optional.of(member.view(failed, latch(), store == null ? 0 : store.openVersion()));
     }
 
-    Optional<Facts.Membership> membership(SortedMap<String, ResourceState> resources) {
-        if (shared != null) {
-            return Optional.of(shared.membership(resources));
-        }
-        if (member == null) {
-            return Optional.empty();
-        }
-        return Optional.of(new Facts.Membership(
-                member.self().incarnation(),
-                member.leads(),
-                latch(),
-                store == null ? 0 : store.openVersion(),
-                member.disk.committed(),
-                member.applied(),
-                member.membersToTell(),
-                failed,
-                resources,
-                member.disk.snapshot()));
-    }
-
-    /// On a witness: what the agent's `HostedServer` does each second.
+    /// On a witness: lets go of what the full replicas have in their snapshots.
     void cover(ClusterImage image, SortedMap<String, Facts.Heartbeat> peers) {
         if (member != null && member.disk.witness && !failed) {
             Coverage.Upto upto = coverage.upto(image, name, peers);
             member.letGo((int) upto.byAll(), (int) upto.byOne());
         }
-    }
-
-    /// Under which incarnation there is a replica here; empty if there is none.
-    OptionalInt incarnation() {
-        return member == null
-                ? OptionalInt.empty()
-                : OptionalInt.of(member.self().incarnation());
     }
 }

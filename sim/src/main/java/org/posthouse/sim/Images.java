@@ -8,6 +8,7 @@ import org.posthouse.cluster.Change;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Coordinator;
+import org.posthouse.cluster.CoordinatorMachine;
 import org.posthouse.cluster.Decision;
 import org.posthouse.cluster.Event;
 import org.posthouse.cluster.HistoryEntry;
@@ -23,11 +24,8 @@ final class Images {
     private final World world;
     private final PolicyCheck policy;
     private final SortedMap<Long, ClusterImage> versions = new TreeMap<>();
-    private final List<Kept> kept = new ArrayList<>();
+    private final List<CoordinatorMachine.Decided> kept = new ArrayList<>();
     private long quietTicks;
-
-    /// A coordinator's input and what it made of it.
-    private record Kept(ClusterImage image, Command command, long now, Decision decision) {}
 
     Images(World world) {
         this.world = world;
@@ -93,14 +91,16 @@ final class Images {
     }
 
     /// A coordinator has decided.
-    void decided(SimNode by, ClusterImage image, Command command, long now, Decision decision) {
-        boolean quiet = decision.events().isEmpty() && command instanceof Command.Tick;
+    void decided(SimNode by, CoordinatorMachine.Decided decided) {
+        ClusterImage image = decided.image();
+        Decision decision = decided.decision();
+        boolean tick = decided.command() instanceof Command.Tick;
+        boolean quiet = tick && decision.events().isEmpty();
         if (!quiet || ++quietTicks % QUIET_TICKS_KEPT_ONE_IN == 0) {
-            kept.add(new Kept(image, command, now, decision));
+            kept.add(decided);
         }
-        if (command instanceof Command.Tick) {
-            Change change = new Change(image.version(), now, decision.events());
-            PolicyCheck.checkHeirs(quiet ? image : image.apply(change).image());
+        if (tick) {
+            PolicyCheck.checkHeirs(quiet ? image : image.apply(decided.change()).image());
         }
         for (Event event : decision.events()) {
             if (event instanceof Event.NodeDown down) {
@@ -141,7 +141,7 @@ final class Images {
 
     /// In the end: decides everything kept once more.
     void replay() {
-        for (Kept one : kept) {
+        for (CoordinatorMachine.Decided one : kept) {
             Decision again = Coordinator.decide(one.image(), one.command(), one.now());
             Violation.unless(
                     again.equals(one.decision()),

@@ -99,7 +99,7 @@ final class Network {
     }
 
     /// Takes the first of several answers.
-    static <T> Consumer<Optional<T>> once(Consumer<Optional<T>> answer) {
+    static <T> Consumer<T> once(Consumer<T> answer) {
         boolean[] heard = new boolean[1];
         return said -> {
             if (!heard[0]) {

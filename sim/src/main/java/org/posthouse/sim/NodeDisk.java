@@ -6,6 +6,9 @@ import java.util.TreeMap;
 /// A node's folder: what the node must not forget of itself, and what its members of Raft groups hold. Survives the
 /// process.
 final class NodeDisk {
+    /// Why a write fails.
+    static final String FULL = "the disk is full";
+
     /// 0 before the node took part in any cluster, or after its folder was lost.
     int incarnation;
     /// Whether the folder was made together with the cluster, so that the node may form it.
@@ -20,5 +23,11 @@ final class NodeDisk {
 
     NodeDisk(boolean forming) {
         this.forming = forming;
+    }
+
+    /// The node begins under an incarnation: nothing is held.
+    void begin(int as) {
+        incarnation = as;
+        held.clear();
     }
 }

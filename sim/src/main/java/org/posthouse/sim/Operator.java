@@ -119,7 +119,7 @@ final class Operator {
         }
         world.tally.add("commands");
         world.story.tell(() -> "*** an operator: " + command);
-        running.get(dice(running.size())).agent().submit(command, reply -> {
+        running.get(dice(running.size())).agent().client().submit(command, reply -> {
             reply.ifPresent(said -> {
                 world.tally.add(said.accepted() ? "commands accepted" : "commands refused");
                 world.story.tell(() -> "*** answered: " + said.message());

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.ReplicaView;
 import org.posthouse.cluster.Seat;
 
 /// One member of one Raft group in one process: a small model of what Apache Ratis does, as far as the cluster service
@@ -110,12 +112,21 @@ final class RaftMember {
         return disk.config().seats();
     }
 
-    /// The configuration as a leader may tell it to others: none while it is not committed. By one that is not, the
-    /// coordinator would take a change for done, and a node would delete a replica that may still be needed.
-    List<Seat> membersToTell() {
+    /// How the node reads it, together with what its state machine says.
+    ReplicaView view(boolean failed, Optional<OpenEpoch> open, long openVersion) {
         boolean settled = !disk.config().joint() && disk.configAt() <= disk.committed();
-        boolean tells = leads() && (settled || world.makes(Mistake.TELLS_UNCOMMITTED_MEMBERS));
-        return tells ? members() : List.of();
+        return new ReplicaView(
+                ReplicaView.Kind.LOCAL,
+                self().incarnation(),
+                failed,
+                leads(),
+                members(),
+                settled || world.makes(Mistake.TELLS_UNCOMMITTED_MEMBERS),
+                disk.committed(),
+                applied,
+                disk.snapshot(),
+                open,
+                openVersion);
     }
 
     boolean closed() {
@@ -237,9 +248,16 @@ final class RaftMember {
     private void onTakenOut() {
         if (!closed) {
             world.story.tell(() -> group + ": " + self() + " hears that it was taken out");
+            fail();
+        }
+    }
+
+    /// It goes out of service.
+    void fail() {
+        if (!closed) {
             stepDown();
             close();
-            replica.takenOut();
+            replica.failed();
         }
     }
 

@@ -10,6 +10,7 @@ final class SharedFaults {
     private static final int STOPPED_MILLIS_MAX = 14_000;
     private static final int PAUSED_MILLIS_MIN = 7_500;
     private static final int LOCK_LET_GO_ONE_IN = 3;
+    private static final int UNDISTURBED_ONE_IN = 3;
 
     private final World world;
     private final Faults faults;
@@ -78,14 +79,21 @@ final class SharedFaults {
         }
     }
 
-    /// Long enough that another takes the folder over, and then it wakes. That takes a while in which nothing
-    /// else breaks.
+    /// In the middle of a write, and long enough that another takes the folder over; then it wakes. Meanwhile no folder
+    /// breaks, and now and then nothing at all: the takeover needs a coordinator and a node with room.
     private void pauseOwner(SharedDisk disk) {
         Optional<SimNode> owner = world.stores.owner(disk.name).map(id -> world.nodes.get(id.node()));
         if (owner.isPresent() && owner.get().runs()) {
             int millis = PAUSED_MILLIS_MIN + dice(PAUSED_MILLIS_MIN);
             world.tally.add("owners of shared folders paused");
+            SimSharedMail mail = owner.get().agent().hosted(disk.name).shared();
+            if (mail != null) {
+                mail.latch().ifPresent(epoch -> mail.write(epoch, world.number()));
+            }
             faults.freeze(owner.get(), millis);
+            if (dice(UNDISTURBED_ONE_IN) == 0) {
+                faults.holdOff(millis);
+            }
             quietUntil = world.time.now() + millis;
         }
     }
@@ -105,7 +113,7 @@ final class SharedFaults {
         Optional<SimNode> locker = by.disk.locker().filter(node -> node != by.node && node.alive());
         if (by.held() && locker.isPresent() && dice(LOCK_LET_GO_ONE_IN) == 0) {
             world.tally.add("locks let go late");
-            world.time.after(0, () -> faults.kill(locker.get(), 300 + dice(4_000)));
+            world.time.after(0, () -> faults.kill(locker.get(), 50 + dice(dice(3) == 0 ? 4_000 : 300)));
             faults.freeze(by.node, 2_000 + dice(4_000));
             return;
         }

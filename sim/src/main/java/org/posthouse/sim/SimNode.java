@@ -186,6 +186,19 @@ final class SimNode {
 
     // ---- the disk
 
+    /// What is here of a group, with the vote that a full disk has emptied written again; null if there is nothing.
+    RaftDisk mended(String group) {
+        RaftDisk own = disk.groups.get(group);
+        if (own != null && own.voteEmptied() && world.makes(Mistake.EMPTIED_VOTE_COSTS_REPLICA)) {
+            disk.groups.remove(group);
+            return null;
+        }
+        if (own != null && !disk.full) {
+            own.mendVote();
+        }
+        return own;
+    }
+
     boolean diskHangs() {
         return world.time.now() < disk.hangsUntil;
     }

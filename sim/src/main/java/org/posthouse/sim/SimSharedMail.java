@@ -3,13 +3,9 @@ package org.posthouse.sim;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.posthouse.cluster.Facts;
-import org.posthouse.cluster.NodeDecisions;
 import org.posthouse.cluster.OpenEpoch;
-import org.posthouse.cluster.ResourceState;
+import org.posthouse.cluster.ReplicaView;
 
 /// The mail of a virtual server in shared mode while a node has its folder: a log with one member, and the gate, which
 /// asks before each answer whether the folder is still held.
@@ -86,14 +82,9 @@ final class SimSharedMail {
         return failed ? Optional.empty() : latch;
     }
 
-    NodeDecisions.LocalGroup local(boolean opening) {
-        boolean serves = !failed && agent.acknowledged();
-        return new NodeDecisions.LocalGroup(1, serves, leads, List.of(), latch().isPresent(), opening, true);
-    }
-
-    Facts.Membership membership(SortedMap<String, ResourceState> resources) {
-        return new Facts.Membership(
-                1, leads, latch(), openVersion, applied, applied, List.of(), failed, new TreeMap<>(resources), 0);
+    ReplicaView view() {
+        return new ReplicaView(
+                ReplicaView.Kind.SHARED, 1, failed, leads, List.of(), true, applied, applied, 0, latch(), openVersion);
     }
 
     // ---- entries

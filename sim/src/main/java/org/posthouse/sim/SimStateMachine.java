@@ -16,6 +16,6 @@ interface SimStateMachine {
     /// Who is in the group, or who leads it, may have changed.
     void changed();
 
-    /// The group has closed this member: it was taken out.
-    void takenOut();
+    /// This member is closed: it has failed, or was taken out of the group.
+    void failed();
 }

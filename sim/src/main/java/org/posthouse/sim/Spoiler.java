@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Decision;
-import org.posthouse.cluster.Duty;
+import org.posthouse.cluster.DutyEffect;
 import org.posthouse.cluster.Event;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
@@ -22,15 +22,14 @@ final class Spoiler {
         this.world = world;
     }
 
-    /// A duty as a node carries it out.
-    Duty spoil(Agent agent, Duty duty) {
-        boolean closed = duty instanceof Duty.HandOver || duty instanceof Duty.Wait;
-        return closed
+    /// An effect as a node carries it out.
+    DutyEffect spoil(Agent agent, DutyEffect effect) {
+        return effect instanceof DutyEffect.Transfer
                         && world.makes(Mistake.OPENS_UNPERMITTED)
-                        && !duty.group().equals(ClusterImage.CLUSTER_GROUP)
-                        && agent.latch(duty.group()).isEmpty()
-                ? new Duty.Open(duty.group(), agent.image().version())
-                : duty;
+                        && !effect.group().equals(ClusterImage.CLUSTER_GROUP)
+                        && agent.latch(effect.group()).isEmpty()
+                ? new DutyEffect.Open(effect.group(), agent.image().version(), 0)
+                : effect;
     }
 
     /// A decision as the coordinator makes it.

@@ -102,7 +102,7 @@ final class Store implements SimStateMachine {
     }
 
     @Override
-    public void takenOut() {
-        agent.takenOut(virtualServer);
+    public void failed() {
+        agent.hosted(virtualServer).fail();
     }
 }

@@ -35,7 +35,7 @@ final class WitnessLog implements SimStateMachine {
     }
 
     @Override
-    public void takenOut() {
-        agent.takenOut(virtualServer);
+    public void failed() {
+        agent.hosted(virtualServer).fail();
     }
 }

@@ -41,6 +41,7 @@ class SimulationTest {
                         "clock jumps",
                         "wiped folders",
                         "damaged replicas",
+                        "failed replicas",
                         "hung disks",
                         "full disks",
                         "cold starts",

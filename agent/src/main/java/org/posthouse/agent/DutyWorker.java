@@ -1,0 +1,165 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DutyEffect;
+import org.posthouse.cluster.DutyMachine;
+import org.posthouse.replication.DiskCheck;
+import org.posthouse.replication.GroupMember;
+import org.posthouse.replication.Member;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out a [DutyEffect] on this node's disk, Raft groups and links. Decides nothing.
+final class DutyWorker {
+    private static final Logger LOG = LoggerFactory.getLogger(DutyWorker.class);
+    private static final Duration CHANGE_MAX = Duration.ofSeconds(60);
+    private static final Duration SUBMIT_MAX = Duration.ofSeconds(5);
+
+    private final NodeSettings settings;
+    private final HostedServers servers;
+    private final ClusterMember cluster;
+    private final Leases leases;
+    private final Consumer<String> leaving;
+
+    /// @param leaving see [NodeAgent#beforeLeaving]
+    DutyWorker(
+            NodeSettings settings,
+            HostedServers servers,
+            ClusterMember cluster,
+            Leases leases,
+            Consumer<String> leaving) {
+        this.settings = settings;
+        this.servers = servers;
+        this.cluster = cluster;
+        this.leases = leases;
+        this.leaving = leaving;
+    }
+
+    /// Blocks until the effect has ended.
+    ///
+    /// @return why it failed, where that is an answer like any other
+    /// @throws IOException if it failed so that an operator should know
+    Optional<String> carryOut(DutyEffect effect) throws IOException {
+        String group = effect.group();
+        switch (effect) {
+            case DutyEffect.FetchImage _ -> {
+                return fetchImage(group);
+            }
+            case DutyEffect.FindReplica _ -> {
+                return servers.get(group).isHere() ? Optional.empty() : Optional.of("its folder is gone");
+            }
+            case DutyEffect.CheckDisk _ -> {
+                return DiskCheck.refusal(settings.folder());
+            }
+            case DutyEffect.Reopen _ -> {
+                return servers.get(group).closeAndReopen() ? Optional.empty() : Optional.of("it cannot be opened");
+            }
+            case DutyEffect.Open open -> {
+                return open(open);
+            }
+            case DutyEffect.Form form -> form(form);
+            case DutyEffect.Join join -> servers.get(group).join(join.incarnation(), join.witness());
+            case DutyEffect.Leave _ -> servers.get(group).leave();
+            case DutyEffect.PutAside _ -> servers.get(group).putAside();
+            case DutyEffect.TakeOver taking -> servers.get(group).takeOver(taking, () -> mayTakeOver(group));
+            case DutyEffect.Release release -> servers.get(group).release(release.reason());
+            case DutyEffect.Rejoin rejoin -> cluster.excluded(rejoin.input());
+            case DutyEffect.ChangeMembers change -> change(change);
+            case DutyEffect.Transfer transfer -> transfer(transfer);
+            case DutyEffect.Submit submit -> cluster.submit(submit.command(), SUBMIT_MAX);
+            case DutyEffect.Log log when log.error() -> LOG.error("{}: {}", group, log.text());
+            case DutyEffect.Log log -> LOG.info("{}: {}", group, log.text());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> fetchImage(String group) {
+        try {
+            cluster.linearizable(Duration.ofMillis(DutyEffect.FetchImage.MILLIS_MAX));
+            return Optional.empty();
+        } catch (IOException e) {
+            LOG.debug("{}: the cluster group did not tell its image: {}", group, e.getMessage());
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<String> open(DutyEffect.Open open) {
+        try {
+            Future<?> opened = servers.get(open.group()).open(open.version(), open.generation());
+            await(opened, Duration.ofMillis(DutyEffect.Open.MILLIS_MAX), "the proposal");
+            return Optional.empty();
+        } catch (IOException e) {
+            LOG.info("{}: could not be opened here: {}", open.group(), e.getMessage());
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void form(DutyEffect.Form form) throws IOException {
+        ClusterImage image = cluster.image();
+        List<Member> members =
+                form.seats().stream().map(seat -> Members.of(image, seat)).toList();
+        servers.get(form.group()).form(form.incarnation(), members, form.witness());
+    }
+
+    private boolean mayTakeOver(String group) {
+        return DutyMachine.mayTakeOver(cluster.image(), group, settings.node(), leases.acknowledged());
+    }
+
+    private GroupMember member(String group) throws IOException {
+        Optional<GroupMember> member = group.equals(ClusterImage.CLUSTER_GROUP)
+                ? cluster.member()
+                : servers.get(group).member();
+        return member.orElseThrow(() -> new IOException("there is no replica of " + group + " here"));
+    }
+
+    private void change(DutyEffect.ChangeMembers change) throws IOException {
+        GroupMember member = member(change.group());
+        List<Member> inForce = member.view().members();
+        if (!Set.copyOf(Members.seats(inForce)).equals(Set.copyOf(change.expected()))) {
+            throw new IOException("its members have changed meanwhile");
+        }
+        ClusterImage image = cluster.image();
+        List<Member> wanted = change.wanted().stream()
+                .map(seat -> Members.kept(inForce, seat).orElseGet(() -> Members.of(image, seat)))
+                .toList();
+        LOG.info("{}: changing its members from {} to {}", change.group(), inForce, wanted);
+        await(member.change(inForce, wanted), CHANGE_MAX, "the change of members");
+    }
+
+    private void transfer(DutyEffect.Transfer transfer) throws IOException {
+        GroupMember member = member(transfer.group());
+        if (transfer.move()) {
+            leaving.accept(transfer.group());
+        }
+        LOG.info(
+                "{}: handing leadership over to {}: {}",
+                transfer.group(),
+                transfer.to().node(),
+                transfer.reason());
+        Duration most = Duration.ofMillis(DutyEffect.Transfer.MILLIS_MAX);
+        await(member.transfer(Members.id(transfer.to()), most), most.multipliedBy(2), "the hand-over");
+    }
+
+    private static void await(Future<?> future, Duration deadline, String what) throws IOException {
+        try {
+            future.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(what + " failed: " + e.getCause().getMessage(), e.getCause());
+        } catch (TimeoutException e) {
+            throw new IOException(what + " took longer than " + deadline, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+}
