@@ -4,6 +4,9 @@ import java.util.stream.Stream;
 
 /// What the owner has to know of an action apart from what it does.
 final class ActionRules {
+    /// Locks and marks must be kept also on a nearly full disk; a newsgroup's overview must not use up the reserve.
+    private static final int SMALL_MEMO_CHARS_MAX = 16 << 10;
+
     private ActionRules() {}
 
     /// The lowest [Meta#level] at which it may be proposed. 1 also where only a feature level can lead to it.
@@ -32,7 +35,9 @@ final class ActionRules {
             case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.Delete _, Action.Rename _ -> false;
             case Action.Subscribe _, Action.SetAcl _, Action.MakeUrlKey _, Action.DropUrlKeys _ -> false;
             case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Purge _, Action.Restore _ -> false;
-            case Action.Remember _, Action.Forget _ -> false;
+            case Action.Forget _ -> false;
+            case Action.Remember remember ->
+                remember.memos().values().stream().anyMatch(value -> value.length() > SMALL_MEMO_CHARS_MAX);
         };
     }
 

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
@@ -325,6 +327,9 @@ final class HousekeepingTest {
         // A front end that lost the first answer must not be told that the message was refused.
         assertThat(at.run(first).placed()).extracting(Action.Placed::came).containsExactly(Action.Came.REPEATED);
         assertThat(at.run(queued).placed()).isEmpty();
+        at.run(new Action.Remember("t", new TreeMap<>(Map.of("small", "x"))));
+        assertThatThrownBy(() -> at.run(new Action.Remember("t", new TreeMap<>(Map.of("large", "x".repeat(20_000))))))
+                .hasMessageContaining("disk");
         assertThat(at.store.health().orElseThrow()).contains("disk full");
         at.store(inbox, UidSet.of(1), Change.ADD, "\\Deleted");
         assertThat(at.run(new Action.Expunge(inbox, UidSet.of(1))).uids()).isEqualTo(UidSet.of(1));
