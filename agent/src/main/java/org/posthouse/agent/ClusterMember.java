@@ -135,9 +135,12 @@ final class ClusterMember implements AutoCloseable {
         drive(new MembershipMachine.Started(), () -> true);
     }
 
-    /// Asks whether the group really goes on without this replica; if it does, joins again.
+    /// Asks whether the group really goes on without this replica, and if so joins again; returns at once. Nothing is
+    /// asked while the machine is busy: heartbeats say so again.
     void excluded(MembershipMachine.Excluded input) {
-        drive(input, () -> true);
+        if (!joining.isLocked()) {
+            Thread.ofVirtual().name("cluster-rejoin").start(() -> drive(input, () -> true));
+        }
     }
 
     /// Carries out effects until the machine has none left.

@@ -1,11 +1,14 @@
 package org.posthouse.agent;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -39,6 +42,7 @@ final class Duties implements AutoCloseable {
     private final NudgedLoop loop = new NudgedLoop("duties", DutyMachine.STEP_MILLIS, this::step);
     private final DutyMachine machine = new DutyMachine(); // of the loop's thread
     private final List<Result> results = new ArrayList<>(); // likewise; kept if a step fails
+    private final Deque<DutyEffect> waiting = new ArrayDeque<>(); // likewise; for a free thread
 
     /// @param followImage makes ready what the image names; called before each step
     Duties(Runnable followImage, Supplier<NodeView> view, DutyWorker worker) {
@@ -60,20 +64,23 @@ final class Duties implements AutoCloseable {
         followImage.run();
         ended.drainTo(results);
         DutyMachine.Input input = new DutyMachine.Input(List.copyOf(results), view.get());
-        List<DutyEffect> effects = machine.step(input, Heartbeats.millis());
+        waiting.addAll(machine.step(input, Heartbeats.millis()));
         results.clear();
-        for (DutyEffect effect : effects) {
-            try {
+        try {
+            while (!waiting.isEmpty()) {
+                DutyEffect effect = waiting.getFirst();
                 threads.execute(() -> carryOut(effect));
-            } catch (RejectedExecutionException _) {
-                ended.add(Result.failed(effect, "no thread is free", Heartbeats.millis()));
+                waiting.removeFirst();
             }
+        } catch (RejectedExecutionException _) {
+            // No failure of theirs: the machine would take a replica that was never looked at for lost.
+            LOG.debug("No thread is free; these wait for the next step: {}", waiting);
         }
     }
 
     private void carryOut(DutyEffect effect) {
         running.add(effect);
-        Optional<String> failure = Optional.of("it ended with an error");
+        CompletableFuture<Optional<String>> failure = DutyWorker.failed("it ended with an error");
         boolean damaged = false;
         try {
             failure = worker.carryOut(effect);
@@ -81,13 +88,19 @@ final class Duties implements AutoCloseable {
             String what = effect.getClass().getSimpleName();
             LOG.warn("{}: {} did not succeed, it is tried again: {}", effect.group(), what, e.getMessage());
             LOG.debug("the reason", e);
-            failure = Optional.of(String.valueOf(e.getMessage()));
+            failure = DutyWorker.failed(String.valueOf(e.getMessage()));
             damaged = e instanceof UnopenableException;
         } finally {
             running.remove(effect);
-            ended.add(new Result(effect, failure, damaged, Heartbeats.millis()));
-            nudge();
+            report(effect, failure, damaged);
         }
+    }
+
+    private void report(DutyEffect effect, CompletableFuture<Optional<String>> failure, boolean damaged) {
+        var _ = failure.thenAccept(reason -> {
+            ended.add(new Result(effect, reason, damaged, Heartbeats.millis()));
+            nudge();
+        });
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -45,24 +46,25 @@ final class DutyWorker {
         this.leaving = leaving;
     }
 
-    /// Blocks until the effect has ended.
+    /// Blocks until the effect has ended; but an `Open` only until it is proposed, so that a node that is being
+    /// stopped does not wait for a majority.
     ///
     /// @return why it failed, where that is an answer like any other
     /// @throws IOException if it failed so that an operator should know
-    Optional<String> carryOut(DutyEffect effect) throws IOException {
+    CompletableFuture<Optional<String>> carryOut(DutyEffect effect) throws IOException {
         String group = effect.group();
         switch (effect) {
             case DutyEffect.FetchImage _ -> {
                 return fetchImage(group);
             }
             case DutyEffect.FindReplica _ -> {
-                return servers.get(group).isHere() ? Optional.empty() : Optional.of("its folder is gone");
+                return servers.get(group).isHere() ? done() : failed("its folder is gone");
             }
             case DutyEffect.CheckDisk _ -> {
-                return DiskCheck.refusal(settings.folder());
+                return CompletableFuture.completedFuture(DiskCheck.refusal(settings.folder()));
             }
             case DutyEffect.Reopen _ -> {
-                return servers.get(group).closeAndReopen() ? Optional.empty() : Optional.of("it cannot be opened");
+                return servers.get(group).closeAndReopen() ? done() : failed("it cannot be opened");
             }
             case DutyEffect.Open open -> {
                 return open(open);
@@ -80,28 +82,38 @@ final class DutyWorker {
             case DutyEffect.Log log when log.error() -> LOG.error("{}: {}", group, log.text());
             case DutyEffect.Log log -> LOG.info("{}: {}", group, log.text());
         }
-        return Optional.empty();
+        return done();
     }
 
-    private Optional<String> fetchImage(String group) {
+    private static CompletableFuture<Optional<String>> done() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    static CompletableFuture<Optional<String>> failed(String reason) {
+        return CompletableFuture.completedFuture(Optional.of(reason));
+    }
+
+    private CompletableFuture<Optional<String>> fetchImage(String group) {
         try {
             cluster.linearizable(Duration.ofMillis(DutyEffect.FetchImage.MILLIS_MAX));
-            return Optional.empty();
+            return done();
         } catch (IOException e) {
             LOG.debug("{}: the cluster group did not tell its image: {}", group, e.getMessage());
-            return Optional.of(String.valueOf(e.getMessage()));
+            return failed(String.valueOf(e.getMessage()));
         }
     }
 
-    private Optional<String> open(DutyEffect.Open open) {
-        try {
-            Future<?> opened = servers.get(open.group()).open(open.version(), open.generation());
-            await(opened, Duration.ofMillis(DutyEffect.Open.MILLIS_MAX), "the proposal");
-            return Optional.empty();
-        } catch (IOException e) {
-            LOG.info("{}: could not be opened here: {}", open.group(), e.getMessage());
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
+    private CompletableFuture<Optional<String>> open(DutyEffect.Open open) throws IOException {
+        return servers.get(open.group())
+                .open(open.version(), open.generation())
+                .orTimeout(DutyEffect.Open.MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .handle((_, failure) -> {
+                    if (failure == null) {
+                        return Optional.empty();
+                    }
+                    LOG.info("{}: could not be opened here: {}", open.group(), failure.getMessage());
+                    return Optional.of(String.valueOf(failure.getMessage()));
+                });
     }
 
     private void form(DutyEffect.Form form) throws IOException {

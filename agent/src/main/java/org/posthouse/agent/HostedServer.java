@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -423,7 +423,7 @@ final class HostedServer implements AutoCloseable {
     /// Proposes `Open`; what comes of it shows at the gate.
     ///
     /// @param generation that the epoch is to have at least
-    Future<?> open(long version, long generation) throws IOException {
+    CompletableFuture<?> open(long version, long generation) throws IOException {
         Mail mail = Optional.ofNullable(hosting)
                 .flatMap(Hosting::mail)
                 .orElseThrow(() -> new IOException("its mail is not here any more"));

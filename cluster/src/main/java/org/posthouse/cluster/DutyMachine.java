@@ -288,7 +288,10 @@ public final class DutyMachine {
                 }
             }
             if (!handOver.move() || ++moveTries < MOVE_TRIES_MAX) {
-                return pause(now + PAUSE_MILLIS);
+                pausedUntil = now + PAUSE_MILLIS;
+                return tried > 0
+                        ? Optional.empty()
+                        : logOnce(false, "cannot hand leadership over: none of " + handOver.to() + " is a voter");
             }
             moveTries = 0;
             String reason = "it did not take over when asked " + MOVE_TRIES_MAX + " times: " + failure;
