@@ -12,6 +12,10 @@
 ///   `MembershipDecisions`: which nodes there are.
 /// - [org.posthouse.cluster.NodeDecisions]: what a node does next by itself, given the image and what it hosts;
 ///   [org.posthouse.cluster.OpenDecision]: whether a leader may open its virtual server.
+/// - [org.posthouse.cluster.MembershipMachine], [org.posthouse.cluster.DutyMachine],
+///   [org.posthouse.cluster.CoordinatorMachine], [org.posthouse.cluster.LeaseMachine],
+///   [org.posthouse.cluster.HeartbeatExchange]: a node as state machines, with an input and the time in and effects
+///   out. `agent` and `sim` both drive them.
 /// - [org.posthouse.cluster.Facts]: what heartbeats tell; [org.posthouse.cluster.HeartbeatTable] keeps them.
 /// - [org.posthouse.cluster.ResourceType]: what a module brings so that a virtual server can have a service.
 ///
