@@ -16,7 +16,6 @@ import org.posthouse.folders.PublicFolders;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Mailbox;
-import org.posthouse.mailstore.StoreException;
 
 /// JMAP for the users of one virtual server. May be called by many threads.
 ///
