@@ -11,9 +11,9 @@ import org.posthouse.app.QuarantineRequest;
 import org.posthouse.app.TraceLine;
 import org.posthouse.directory.Addresses;
 import org.posthouse.quarantine.Listed;
-/// Cuts traces and the quarantine down to the domains of a limited caller. A message may have recipients in several.
 import org.posthouse.quarantine.QuarantineFilter;
 
+/// Cuts traces and the quarantine down to the domains of a limited caller. A message may have recipients in several.
 record DomainScope(Caller caller) {
     private static final String ANOTHER = "(another address)";
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>,;:()\"'@]{1,64}@[\\p{L}\\p{N}.-]*[\\p{L}\\p{N}]");

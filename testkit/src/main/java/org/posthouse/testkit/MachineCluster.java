@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// `node admit` and `node join`, each machine with its folder. Two front ends run beside them, on the loopback, or any
 /// number on machines of their own. Links can be cut; where asked for, each node has a disk of its own that can be
 /// made to hang, and each machine a clock. Different machines may be given faults at once. Needs root, and Linux's
-// `ip`.
+/// `ip`.
 public final class MachineCluster extends RunningCluster {
     /// System property: how long certificates are valid. Where this process has it, those of the machines get it too.
     public static final String CERTIFICATE_SECONDS = "posthouse.certificates.seconds";
