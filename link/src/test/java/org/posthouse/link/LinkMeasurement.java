@@ -15,7 +15,7 @@ import org.posthouse.wire.WireReader;
 
 /// Prints what a link costs on this machine, both ends in one process: not a test, but a program to run by hand.
 ///
-///     mvn -B -o -q -pl wire test-compile && java -cp wire/target/classes:wire/target/test-classes:... \
+///     mvn -B -o -q -pl link -am test-compile && java -cp link/target/classes:link/target/test-classes:... \
 ///         org.posthouse.link.LinkMeasurement FOLDER
 final class LinkMeasurement {
     private static final int IDLE_STREAMS = 10_000;
