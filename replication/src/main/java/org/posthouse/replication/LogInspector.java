@@ -26,8 +26,10 @@ import org.slf4j.LoggerFactory;
 /// whatever follows a bad byte, in closed files too.
 ///
 /// A loss of power can tear the end of the file that was being written: what was not yet forced to disk is missing or
-/// garbage. Nothing there was acknowledged, so it is cut, but only where no valid entry follows it. Anything else was
-/// on disk once, may have been acknowledged, and makes the group's folder unusable: [Damaged].
+/// garbage. Nothing there was acknowledged, so it is cut. Entries are written over zeroes, and their sectors reach the
+/// disk in any order, so valid entries may follow the tear: but only behind a sector that is still zero, no more than
+/// one flush writes, and no record that the torn entry was committed. Anything else was on disk once, may have been
+/// acknowledged, and makes the group's folder unusable: [Damaged].
 ///
 /// Ratis counts all that it finds in the log as on disk. Of the file that was being written that is not so: the process
 /// may have ended, or the disk failed, before it was forced, and the kernel has it in memory only. Forcing it again
@@ -37,6 +39,10 @@ import org.slf4j.LoggerFactory;
 /// length (variable-length integer), its bytes (a `LogEntryProto`), and the CRC-32C of both (four bytes). A closed file
 /// is called `log_<first>-<last>`, the one being written `log_inprogress_<first>`.
 final class LogInspector {
+    /// So many entries share a flush at most.
+    static final int UNFORCED_ENTRIES_MAX = 128;
+
+    private static final int SECTOR_BYTES = 512;
     private static final Logger LOG = LoggerFactory.getLogger(LogInspector.class);
     private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
     private static final Pattern FILE = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
@@ -252,13 +258,7 @@ final class LogInspector {
         if (onlyPadding && valid >= HEADER.length) {
             return 0;
         }
-        for (int at = valid; at < bytes.length; at++) {
-            Entry entry = decode(bytes, at);
-            if (entry != null && entry.index() >= next && entry.index() - next < bytes.length) {
-                throw new Damaged("entry " + next + " in " + segment.path() + " is damaged at byte " + valid
-                        + ", yet entry " + entry.index() + " behind it is whole");
-            }
-        }
+        requireTorn(segment, bytes, valid, next);
         int cut = bytes.length - valid;
         if (!mend) {
             return cut;
@@ -278,6 +278,40 @@ final class LogInspector {
         }
         Durable.syncFolder(segment.path().getParent());
         return cut;
+    }
+
+    /// @param next index of the entry that is not whole
+    private static void requireTorn(Segment segment, byte[] bytes, int valid, long next) throws Damaged {
+        boolean unwritten = false;
+        for (int at = valid; at < bytes.length; at++) {
+            Entry entry = decode(bytes, at);
+            if (entry == null || entry.index() < next || entry.index() - next >= bytes.length) {
+                continue;
+            }
+            // The header is forced before any entry is written.
+            unwritten = unwritten || (valid > 0 && hasZeroSector(bytes, valid, at));
+            boolean committed = entry.proto().hasMetadataEntry()
+                    && entry.proto().getMetadataEntry().getCommitIndex() >= next;
+            if (!unwritten || committed || entry.index() - next >= UNFORCED_ENTRIES_MAX) {
+                throw new Damaged("entry " + next + " in " + segment.path() + " is damaged at byte " + valid
+                        + ", yet entry " + entry.index() + " behind it is whole");
+            }
+        }
+    }
+
+    /// Whether a sector that ends within a range has nothing but zeroes there.
+    private static boolean hasZeroSector(byte[] bytes, int from, int to) {
+        boolean zero = true;
+        for (int at = from; at < to; at++) {
+            zero &= bytes[at] == 0;
+            if ((at + 1) % SECTOR_BYTES == 0) {
+                if (zero) {
+                    return true;
+                }
+                zero = true;
+            }
+        }
+        return false;
     }
 
     /// The entry at an offset, or null if there is none that is whole.

@@ -159,6 +159,30 @@ final class TestCluster implements AutoCloseable {
                             .build());
         }
 
+        /// Ratis' folder of the group.
+        Path current() {
+            return folder.resolve("raft/vs1/" + RaftIds.group(cluster, GROUP).getUuid() + "/current");
+        }
+
+        /// Until its log says that all its entries are committed.
+        void awaitCommitRecord() {
+            Wait.until(name + " to have a commit record", () -> {
+                long[] entryAndCommit = {-1, -1};
+                try {
+                    LogInspector.look(current(), new Position(0, member.view().snapshotIndex()), entry -> {
+                        if (entry.hasMetadataEntry()) {
+                            entryAndCommit[1] = entry.getMetadataEntry().getCommitIndex();
+                        } else {
+                            entryAndCommit[0] = entry.getIndex();
+                        }
+                    });
+                } catch (IOException _) {
+                    return false; // read while it was written
+                }
+                return entryAndCommit[1] >= entryAndCommit[0];
+            });
+        }
+
         boolean leads() {
             return member != null && member.view().leading();
         }
