@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.RaftProperties;
@@ -13,9 +12,7 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -23,6 +20,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
 
@@ -32,28 +30,28 @@ import org.apache.ratis.util.Timestamp;
 /// - **It gathers.** News of a commit, and what comes in for a leader that has an heir (one other voter of its own
 ///   priority) while the follower has not answered, go into one message, and into one fsync of the follower's: the
 ///   more there is to do, the larger. An entry that comes alone is sent at once, and so is what fills a message.
-/// - **Commit records travel with the next entry.** Ratis logs one after each commit. Sent alone, it would double the
-///   round trips and fsyncs of a client that writes one entry after the other.
 /// - **The heir first.** The other voters get an entry once the heir has it. They elect only a member whose log is as
 ///   long as theirs, so nobody stands in the heir's way when the leader is lost. An heir that is late (it has moved
 ///   nowhere for a third of the shortest election timeout, or has yet to catch up) is not waited for.
+/// - **The others rest.** While the heir keeps up, no commit waits for them, and they get one message in 20 ms.
 /// - **It has Ratis look** after a change of members whose new one is silent.
 /// - **It goes on after a failure.** Ratis starts another one for a member only; one that is being added, and is none
 ///   yet, would be sent nothing any more, and the change of members would never end.
 final class EntrySender extends GrpcLogAppender {
     private static final long GATHER_MILLIS_MAX = 50;
-    private static final long COMMIT_RECORD_MILLIS_MAX = 10;
+    private static final long REST_MILLIS = 20;
     private static final long STAGING_LOOK_MILLIS = 1_000;
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 
-    private final Map<RaftPeerId, FollowerInfo> followers;
+    private final Senders senders;
+    private final Wakeup wakeup = new Wakeup();
     private final int entriesMax;
     private final long bytesMax;
     private final TimeDuration readMax;
     private final long lateMillis;
 
-    private RaftConfiguration members;
-    private RaftPeerId heir;
+    private volatile boolean resting;
+    private long commitSent = RaftLog.INVALID_LOG_INDEX;
     private boolean heirLate = true;
     private boolean heirBehind;
     private long heirHad = RaftLog.INVALID_LOG_INDEX;
@@ -67,8 +65,7 @@ final class EntrySender extends GrpcLogAppender {
         bytesMax = RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize();
         readMax = RaftServerConfigKeys.Rpc.requestTimeout(properties);
         lateMillis = server.properties().minRpcTimeoutMs() / 3;
-        followers = share().followers();
-        followers.put(follower.getId(), follower);
+        senders = share().senders();
     }
 
     private SharedRpc.Share share() {
@@ -108,9 +105,14 @@ final class EntrySender extends GrpcLogAppender {
         if (gatherMillis() > 0) {
             return null;
         }
-        return heartbeat || getHeartbeatWaitTimeMs() <= 0
+        long committed = getRaftLog().getLastCommittedIndex();
+        AppendEntriesRequestProto request = heartbeat || getHeartbeatWaitTimeMs() <= 0
                 ? super.newAppendEntriesRequest(callId, heartbeat)
                 : entriesBefore(end(), callId);
+        if (request != null) {
+            commitSent = committed;
+        }
+        return request;
     }
 
     private AppendEntriesRequestProto entriesBefore(long end, long callId) throws RaftLogIOException {
@@ -139,38 +141,85 @@ final class EntrySender extends GrpcLogAppender {
         return getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, callId);
     }
 
+    // ---- when to send
+
+    @Override
+    public AwaitForSignal getEventAwaitForSignal() {
+        return wakeup;
+    }
+
+    /// Ratis calls this at each entry, answer and commit; most of them give this sender nothing to do.
+    @Override
+    public void notifyLogAppender() {
+        if (heir() == null) {
+            wakeup.signal();
+        } else if (!senders.batching() && !resting && unsent()) {
+            wakeup.signal();
+        }
+    }
+
+    private boolean unsent() {
+        RaftLog log = getRaftLog();
+        return log.isOpened() && getFollower().getNextIndex() < log.getNextIndex();
+    }
+
+    void wakeUnlessResting() {
+        if (!resting) {
+            wakeup.signal();
+        }
+    }
+
+    @Override
+    public void triggerHeartbeat() {
+        super.triggerHeartbeat();
+        wakeup.signal();
+    }
+
     @Override
     public long getWaitTimeMs() {
         wakeStaging();
+        resting = false; // first: what comes from here on wakes it, or is seen
         long wait = gatherMillis();
+        resting = wait > 0 && restMillis() > 0;
+        if (resting) {
+            return Math.min(wait, Math.max(1, restMillis()));
+        }
         if (wait == 0) {
             wait = super.getWaitTimeMs();
         }
-        boolean held = end() < getRaftLog().getNextIndex();
-        return held ? Math.min(wait, Math.max(1, lateMillis - heirMoved.elapsedTimeMs())) : wait;
+        long end = getRaftLog().getNextIndex();
+        if (end() < end) {
+            wait = Math.min(wait, Math.max(1, lateMillis - heirMoved.elapsedTimeMs()));
+        }
+        // No commit wakes it.
+        return heir() != null && getFollower().getCommitIndex() < end - 1 ? Math.min(wait, GATHER_MILLIS_MAX) : wait;
     }
 
     /// How long to wait for more, or for the follower's answer, before anything is sent; 0 to send at once.
     private long gatherMillis() {
-        boolean gathers = hasAppendEntries()
-                ? hasPendingDataRequests()
-                        && heir() != null
-                        && end() - getFollower().getNextIndex() < entriesMax
-                : commitIsNews();
-        long atMost = gathers ? GATHER_MILLIS_MAX : onlyCommitRecordWaits() ? COMMIT_RECORD_MILLIS_MAX : 0;
-        long sinceSent = getFollower().getLastRpcSendTime().elapsedTimeMs();
-        return Math.max(0, Math.min(atMost - sinceSent, getHeartbeatWaitTimeMs()));
+        long unsent = end() - getFollower().getNextIndex();
+        if (unsent >= entriesMax) {
+            return 0;
+        }
+        boolean gathers = unsent > 0 ? hasPendingDataRequests() && heir() != null : commitIsNews() && commitWaits();
+        long wait = Math.max(restMillis(), gathers ? GATHER_MILLIS_MAX - sinceSentMillis() : 0);
+        return Math.max(0, Math.min(wait, getHeartbeatWaitTimeMs()));
     }
 
-    private boolean onlyCommitRecordWaits() {
-        long next = getFollower().getNextIndex();
-        try {
-            LogEntryProto entry =
-                    heir() != null && next == end() - 1 ? getRaftLog().get(next) : null;
-            return entry != null && entry.hasMetadataEntry();
-        } catch (RaftLogIOException _) {
-            return false; // sending it meets the same failure, and reports it
-        }
+    /// Where there is an heir, news of a commit waits for the next entry. Else only while it would not be taken in.
+    private boolean commitWaits() {
+        return heir() != null
+                || hasPendingDataRequests()
+                || commitSent >= getRaftLog().getLastCommittedIndex();
+    }
+
+    /// How long a voter is left alone yet for which no commit waits, since the heir keeps up.
+    private long restMillis() {
+        return waitsFor(heir()) && !heirLate ? REST_MILLIS - sinceSentMillis() : 0;
+    }
+
+    private long sinceSentMillis() {
+        return getFollower().getLastRpcSendTime().elapsedTimeMs();
     }
 
     private boolean commitIsNews() {
@@ -186,8 +235,7 @@ final class EntrySender extends GrpcLogAppender {
         if (!waitsFor(first)) {
             return end;
         }
-        FollowerInfo known = followers.get(first);
-        long has = known == null ? RaftLog.INVALID_LOG_INDEX : known.getMatchIndex();
+        long has = senders.matchIndex(first);
         boolean behind = has < end - 1;
         if (has != heirHad || !behind || !heirBehind) {
             heirHad = has;
@@ -208,20 +256,8 @@ final class EntrySender extends GrpcLogAppender {
                 && getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER) != null;
     }
 
-    /// The one other voter that has the leader's priority; null if there is none, or more than one.
     private RaftPeerId heir() {
-        RaftConfiguration now = getServer().getRaftConf();
-        if (now != members) {
-            members = now;
-            RaftPeer leader = now.getPeer(getServer().getId());
-            List<RaftPeerId> heirs = now.getCurrentPeers().stream()
-                    .filter(peer -> leader != null && peer.getPriority() >= leader.getPriority())
-                    .map(RaftPeer::getId)
-                    .filter(id -> !id.equals(getServer().getId()))
-                    .toList();
-            heir = heirs.size() == 1 ? heirs.getFirst() : null;
-        }
-        return heir;
+        return senders.heir(getServer());
     }
 
     // ---- members that are being added

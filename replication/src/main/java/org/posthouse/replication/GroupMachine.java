@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -83,6 +84,7 @@ final class GroupMachine extends BaseStateMachine {
     private final ReentrantLock applying = new ReentrantLock();
 
     private volatile RaftServer.Division division;
+    private volatile Consumer<Boolean> onApplied = _ -> {};
     private volatile boolean closing;
     private boolean skipping; // of the thread that applies
     private volatile Throwable failure;
@@ -125,6 +127,12 @@ final class GroupMachine extends BaseStateMachine {
     /// How often an installed snapshot was loaded.
     long reloads() {
         return reloads.get();
+    }
+
+    /// Sets who is told of each entry (false) and configuration (true) that is applied, and now of those before.
+    void onApplied(Consumer<Boolean> told) {
+        onApplied = told;
+        told.accept(true);
     }
 
     /// From now on a close is ours.
@@ -231,6 +239,7 @@ final class GroupMachine extends BaseStateMachine {
             return CompletableFuture.completedFuture(new Proposal.Skipped(failure));
         }
         noteApplied(position);
+        onApplied.accept(false);
         return CompletableFuture.completedFuture(answer == null ? null : new Proposal.Answer(answer));
     }
 
@@ -318,6 +327,7 @@ final class GroupMachine extends BaseStateMachine {
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+        onApplied.accept(true);
         if (configuration.getOldPeersCount() > 0 || configuration.getOldListenersCount() > 0) {
             return;
         }

@@ -1,7 +1,6 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +68,6 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     volatile Runnable flushProbe = () -> {};
 
     private final Pace disk = new Pace(Duration.ofMillis(500), Duration.ofSeconds(30)); // under lock
-    private long folderChanged = -1;
     private long unstuckAt = System.nanoTime() - UNSTICK_AGAIN_MAX.toNanos(); // of the tidying thread
     private int unstuckTimes;
 
@@ -154,12 +152,14 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
             rpc.register(folder.id(), server);
             RaftServer.Division division = server.getDivision(folder.id());
             keeper.running(server, division);
-            Proposer proposer = new Proposer(group, division, settings.limits(), progress, timer);
+            SharedRpc.Share share = (SharedRpc.Share) server.getServerRpc();
+            Proposer proposer = new Proposer(group, division, share.senders(), settings.limits(), progress, timer);
+            machine.onApplied(proposer::applied);
             Membership membership =
                     new Membership(group, self(), server, division, proposer, snapshots, settings.limits());
             Succession succession = new Succession(group, self(), server, division, membership, settings.limits());
             running = new Running(server, division, machine, proposer, membership, succession);
-            ((SharedRpc.Share) server.getServerRpc()).heard().onShorter(succession::succeedSilent);
+            share.heard().onShorter(succession::succeedSilent);
         } catch (IOException | RuntimeException e) {
             machine.expectClose();
             rpc.unregister(folder.id(), server);
@@ -376,18 +376,12 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
         keeper.entrySeen(bytes);
     }
 
-    /// Ratis forces a log file to disk but not its name. When the folder has changed since the last time, its names
-    /// are forced first, so that no entry is acknowledged in a file that a loss of power could take away.
     @Override
     public void beforeFlush() throws IOException {
         logWriter.isHere();
         progress.flushes();
         flushProbe.run();
-        long changed = Files.getLastModifiedTime(folder.current()).to(TimeUnit.NANOSECONDS);
-        if (changed != folderChanged) {
-            Durable.syncFolder(folder.current());
-            folderChanged = changed;
-        }
+        logWriter.forceNames(folder.current());
     }
 
     // ---- looked after by the host

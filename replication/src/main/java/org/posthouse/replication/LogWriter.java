@@ -1,7 +1,10 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogBase;
@@ -14,10 +17,21 @@ final class LogWriter {
     private static final Duration END_MAX = Duration.ofSeconds(3);
 
     private volatile Thread thread;
+    private long folderChanged = -1; // of that thread
 
     /// To be called on that thread.
     void isHere() {
         thread = Thread.currentThread();
+    }
+
+    /// Ratis forces a log file to disk but not its name. When the folder has changed since the last time, its names
+    /// are forced first, so that no entry is acknowledged in a file that a loss of power could take away.
+    void forceNames(Path folder) throws IOException {
+        long changed = Files.getLastModifiedTime(folder).to(TimeUnit.NANOSECONDS);
+        if (changed != folderChanged) {
+            Durable.syncFolder(folder);
+            folderChanged = changed;
+        }
     }
 
     /// Closes the server, and ends the thread as soon as it has nothing left to write.

@@ -22,14 +22,20 @@ import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.posthouse.replication.ReplicationException.Kind;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Proposals and reads of one running group, handed to Ratis' server in this process on the caller's own thread.
+/// Proposals and reads of one running group, handed to Ratis' server in this process on the caller's own thread;
+/// where the leader has an heir, in batches ([GroupCommit]).
 ///
 /// How an answer is told from a refusal: [Proposal#appended] is set under the log's lock as the entry gets its place.
 /// Whatever goes wrong before leaves no entry anywhere; whatever goes wrong after is of unknown outcome, though Ratis
 /// has the same exception for both.
 final class Proposer {
+    private static final Logger LOG = LoggerFactory.getLogger(Proposer.class);
+
     /// How soon a proposal that met a leadership transfer is tried again, and for how long.
     private static final long RETRY_MILLIS = 5;
     private static final long RETRY_MILLIS_MAX = 3_000;
@@ -38,6 +44,7 @@ final class Proposer {
 
     private final GroupName group;
     private final RaftGroupMemberId member;
+    private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol ratis;
     private final DivisionInfo info;
     private final RaftLimits limits;
@@ -48,11 +55,15 @@ final class Proposer {
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong underWay = new AtomicLong();
+    private final Senders senders;
+    private final GroupCommit batches;
+    private final CommitRecords records;
     private volatile boolean held;
 
     Proposer(
             GroupName group,
             RaftServer.Division division,
+            Senders senders,
             RaftLimits limits,
             GroupProgress progress,
             ScheduledExecutorService timer) {
@@ -64,6 +75,10 @@ final class Proposer {
         this.limits = limits;
         this.progress = progress;
         this.timer = timer;
+        this.division = division;
+        this.senders = senders;
+        this.batches = new GroupCommit(batch -> senders.together(() -> batch.forEach(this::submit)));
+        this.records = new CommitRecords(timer, this::record);
     }
 
     CompletableFuture<byte[]> propose(byte[] entry) {
@@ -83,8 +98,43 @@ final class Proposer {
                     null);
             return proposal.answer;
         }
-        submit(proposal);
+        if (senders.heir(division) == null) {
+            submit(proposal);
+        } else {
+            batches.add(proposal);
+        }
         return proposal.answer;
+    }
+
+    /// On the thread that applies. A configuration gets its commit record at once: [RaftMeta] may need it.
+    void applied(boolean configuration) {
+        if (info.isLeader() && configuration) {
+            record();
+        } else if (info.isLeader()) {
+            records.committed();
+        }
+    }
+
+    /// Appends a commit record as Ratis does it: under the server's monitor, which a change of role needs too.
+    private void record() {
+        underWay.incrementAndGet();
+        try {
+            if (held) {
+                records.later();
+                return;
+            }
+            synchronized (division) {
+                if (info.isLeader() && info.isAlive()) {
+                    RaftLog log = division.getRaftLog();
+                    log.appendMetadata(info.getCurrentTerm(), log.getLastCommittedIndex());
+                    senders.appended();
+                }
+            }
+        } catch (IllegalStateException e) {
+            LOG.debug("{}: the log was closed before a commit record", group, e);
+        } finally {
+            underWay.decrementAndGet();
+        }
     }
 
     private RaftClientRequest request(Message message, RaftClientRequest.Type type) {

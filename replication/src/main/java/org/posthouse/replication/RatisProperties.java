@@ -107,8 +107,10 @@ final class RatisProperties {
         // that fails has all later ones fail, on a pool of the JVM that has a single thread on two cores.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(limits.segmentBytes()));
-        // Preallocation writes zeroes for nothing: a closed log file is cut to length anyway.
-        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(0));
+        // A flush that does not lengthen the file takes half the time. Ratis writes zeroes first in any case.
+        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(512 << 10));
+        RaftServerConfigKeys.Log.setForceSyncNum(properties, LogInspector.UNFORCED_ENTRIES_MAX);
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false); // CommitRecords writes fewer
         // Direct memory of each group, allocated once: must hold the largest entry with length and checksum.
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_BYTES_WRAPPED_MAX + 16));
         RaftServerConfigKeys.Log.setQueueByteLimit(properties, SizeInBytes.valueOf(64 << 20));

@@ -201,12 +201,14 @@ final class SharedRpc implements ServerFactory {
 
     @Override
     public RaftServerRpc newRaftServerRpc(RaftServer server) {
-        return new Share(this, grpc, new ConcurrentHashMap<>(), new Heard());
+        return new Share(this, grpc, new Senders(), new Heard());
     }
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        return new EntrySender(server, state, follower);
+        EntrySender sender = new EntrySender(server, state, follower);
+        ((Share) server.getRaftServer().getServerRpc()).senders().add(sender);
+        return sender;
     }
 
     /// Named in the properties of a group's server; Ratis makes it by reflection.
@@ -260,10 +262,7 @@ final class SharedRpc implements ServerFactory {
     }
 
     /// One group's view of the endpoint, which neither starts nor ends with the group.
-    ///
-    /// @param followers what the group's latest leader here knows of each follower
-    record Share(SharedRpc rpc, GrpcServicesImpl grpc, Map<RaftPeerId, FollowerInfo> followers, Heard heard)
-            implements RaftServerRpc {
+    record Share(SharedRpc rpc, GrpcServicesImpl grpc, Senders senders, Heard heard) implements RaftServerRpc {
         @Override
         public void start() {
             // The endpoint was started by the host.

@@ -8,7 +8,7 @@
 /// 1. [ReplicationHost], [GroupMember], [ReplicatedState]: what the rest of Posthouse sees.
 /// 2. [HostedGroup]: one group from its folder to its Ratis server.
 /// 3. [GroupMachine]: what happens to an entry, and what Ratis leaves to us.
-/// 4. [SharedRpc]: one port for all groups. [Proposer]: the way in. [Membership]: who is in.
+/// 4. [SharedRpc]: one port for all groups. [Proposer], [GroupCommit]: the way in. [Membership]: who is in.
 /// 5. [SnapshotKeeper], [Snapshots], [SnapshotFetch]: snapshots. [LogInspector], [RaftMeta]: damage. [LeaderWatchdog]:
 /// a leader that hangs. [Recovery]: one member goes on alone. [WitnessKeeper]: a member without state.
 ///
@@ -97,6 +97,10 @@
 /// - An entry that gets its place in the log just as leadership is handed over makes the target's log too short to be
 ///   elected, and a third member is: [Proposer#hold] keeps entries back meanwhile.
 /// - Each entry goes to each follower by itself, and each commit by a message of its own; [EntrySender] gathers them.
+/// - A sender or the applying thread misses a signal that comes just before it waits. Senders have a [Wakeup]; the
+///   other looks again after 100 ms.
+/// - Each commit is followed by a record of it, and so by a second flush; switched off for [CommitRecords].
+/// - A log file is lengthened with zeroes before entries are written, whatever is set; [LogInspector] reckons with it.
 /// - A change of members whose new one is silent fails only while the leader has nothing else to do; [EntrySender]
 ///   sees to it that it fails under load too. Until it has, no other change is possible.
 /// - A sender that fails is replaced by another, but not for a member that is only being added: nobody sends it

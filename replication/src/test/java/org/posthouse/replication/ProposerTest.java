@@ -42,6 +42,7 @@ class ProposerTest {
             Proposer proposer = new Proposer(
                     new GroupName("vs1"),
                     (RaftServer.Division) division,
+                    new Senders(),
                     RaftLimits.DEFAULTS,
                     new GroupProgress(),
                     timer);

@@ -91,6 +91,9 @@ class RatisHostTest {
             Node third = cluster.others(first).getLast();
             Wait.until("both to follow it", () -> cluster.others(first).stream()
                     .allMatch(node -> node.member.view().leader().equals(Optional.of(first.id()))));
+            // With a shorter log than the third's it would not be elected.
+            Wait.until("the successor to have the entry", () -> successor.ledger.count() == 1);
+            successor.awaitCommitRecord();
             first.crash();
             first.member = null;
 

@@ -52,7 +52,7 @@ class SnapshotTest {
             Node node = cluster.leader();
             fill(node, 0, 500);
             Position position = node.member.snapshot().get(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-            assertThat(position.index()).isGreaterThan(500);
+            assertThat(position.index()).isGreaterThanOrEqualTo(500); // behind the configuration, at 0
             fill(node, 500, 700);
             assertThat(node.member.view().snapshotIndex()).isEqualTo(position.index());
             assertThat(node.member.view().logStartIndex()).isGreaterThan(100);

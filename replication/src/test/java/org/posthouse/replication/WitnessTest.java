@@ -132,6 +132,7 @@ class WitnessTest {
         try (TestCluster _ = begin(limits)) {
             SnapshotTest.fill(owner, 0, 100);
             Wait.until("the heir to have them", () -> heir.ledger.count() == 100);
+            heir.awaitCommitRecord();
             crash(heir);
             SnapshotTest.fill(owner, 100, 1000);
             Position newest = owner.member.snapshot().get(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS);
