@@ -216,7 +216,7 @@ final class SessionRelay {
                 passOn(owner);
                 awaitOwner();
                 if (taken == buffer.length && taken < BUFFER_BYTES_MAX) {
-                    buffer = new byte[buffer.length * 2];
+                    buffer = new byte[Math.max(PIECE_BYTES, buffer.length * 2)];
                 } else if (taken < BUFFER_BYTES && buffer.length > BUFFER_BYTES) {
                     buffer = new byte[BUFFER_BYTES];
                 }

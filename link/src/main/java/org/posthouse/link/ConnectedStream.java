@@ -21,8 +21,8 @@ import org.posthouse.wire.Duplex;
 /// sends is dropped, and its writes fail), or *resets* (what is under way is dropped, too). It leaves the link's
 /// table when this side has closed or reset it, whatever the other side still sends.
 final class ConnectedStream implements LinkStream {
-    private static final Duration WRITE_DEADLINE = Duration.ofSeconds(60);
-    private static final int DATA_BYTES_MAX = 32 << 10;
+    static final Duration WRITE_DEADLINE = Duration.ofSeconds(60);
+    private static final int DATA_BYTES_MAX = Link.AT_ONCE_BYTES;
 
     /// One stream's share of what the link has queued to send.
     private static final int PENDING_BYTES_MAX = 128 << 10;
@@ -366,9 +366,10 @@ final class ConnectedStream implements LinkStream {
             if (remoteClosed) {
                 throw new IOException("the other side closed the stream");
             }
-            // With nothing queued a stream may always queue one frame, however much the others have queued.
+            // With nothing queued but its opening a stream may queue one frame, however much the others have queued.
+            boolean first = pendingBytes == 0 || (!openingSent && pending.size() == 1);
             boolean crowded = pendingBytes >= PENDING_BYTES_MAX
-                    || (pendingBytes > 0 && link.outbox().full(this));
+                    || (!first && link.outbox().full(this));
             if (credit > 0 && !crowded) {
                 return;
             }

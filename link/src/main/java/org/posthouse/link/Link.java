@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 /// The implementation and the way to get one is [Links] (towards a peer, reconnecting by itself) and
 /// [LinkServer] (from peers). All methods may be used by many threads.
 public interface Link extends AutoCloseable {
+    /// So much can be written on a new stream without waiting for the peer.
+    int AT_ONCE_BYTES = 32 << 10;
 
     /// The peer's name as its certificate says: `node:n1`, `front-end:f1`, `operator:admin`.
     String peer();
@@ -26,6 +28,19 @@ public interface Link extends AutoCloseable {
     ///
     /// @throws IOException if the link is down
     LinkStream open(Opening opening) throws IOException;
+
+    /// Opens a stream, writes all that this side has to say, and finishes it.
+    default LinkStream open(Opening opening, byte[] all) throws IOException {
+        LinkStream stream = open(opening);
+        try {
+            stream.output().write(all);
+            stream.finish();
+            return stream;
+        } catch (IOException e) {
+            stream.close();
+            throw e;
+        }
+    }
 
     /// Asks and waits for the answer.
     ///

@@ -3,9 +3,7 @@ package org.posthouse.link;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +56,6 @@ final class LinkConnection implements Link {
     private final LinkServices services;
     private final int peerWindowBytes;
     private final DataInputStream in;
-    private final OutputStream out;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final LinkOutbox outbox;
@@ -74,6 +71,7 @@ final class LinkConnection implements Link {
 
     private LinkConnection(
             Socket socket,
+            SocketReadAhead below,
             SSLSocket tls,
             LinkHandshake shown,
             boolean initiator,
@@ -88,9 +86,9 @@ final class LinkConnection implements Link {
         this.settings = settings;
         this.services = services;
         this.nextId = initiator ? 1 : 2;
-        this.outbox = new LinkOutbox(lock, settings);
-        this.in = new DataInputStream(new BufferedInputStream(new Ear(tls.getInputStream()), HEADS_BYTES));
-        this.out = tls.getOutputStream();
+        OutputStream out = tls.getOutputStream();
+        this.outbox = new LinkOutbox(lock, settings, out, below.getOutputStream());
+        this.in = new DataInputStream(new BufferedInputStream(new Ear(tls.getInputStream(), this::hear), HEADS_BYTES));
         // Both greet before either believes in the link. In TLS 1.3 a client is done with its handshake before the
         // server has looked at the client's certificate: only the greeting says that it was accepted.
         ByteBuffer hello = ByteBuffer.allocate(64);
@@ -118,7 +116,7 @@ final class LinkConnection implements Link {
             throws IOException {
         return establish(socket, () -> {
             // Host and port are the key under which TLS remembers sessions to resume.
-            Socket below = SocketReadAhead.ofLink(socket);
+            SocketReadAhead below = SocketReadAhead.ofLink(socket);
             SSLSocket tls = (SSLSocket)
                     identity.context().getSocketFactory().createSocket(below, to.getHostString(), to.getPort(), true);
             tls.setUseClientMode(true);
@@ -126,7 +124,7 @@ final class LinkConnection implements Link {
             if (!expected.equals(ANYBODY) && !shown.peer().equals(expected)) {
                 throw new IOException(to + " is " + shown.peer() + ", not " + expected);
             }
-            return new LinkConnection(socket, tls, shown, true, settings, services);
+            return new LinkConnection(socket, below, tls, shown, true, settings, services);
         });
     }
 
@@ -136,12 +134,12 @@ final class LinkConnection implements Link {
     static LinkConnection accept(Socket socket, PeerIdentity identity, LinkSettings settings, LinkServices services)
             throws IOException {
         return establish(socket, () -> {
-            Socket below = SocketReadAhead.ofLink(socket);
+            SocketReadAhead below = SocketReadAhead.ofLink(socket);
             SSLSocket tls = (SSLSocket) identity.context().getSocketFactory().createSocket(below, null, true);
             tls.setUseClientMode(false);
             tls.setNeedClientAuth(true);
             LinkHandshake shown = LinkHandshake.with(socket, tls, identity, settings);
-            return new LinkConnection(socket, tls, shown, false, settings, services);
+            return new LinkConnection(socket, below, tls, shown, false, settings, services);
         });
     }
 
@@ -208,7 +206,7 @@ final class LinkConnection implements Link {
     /// Sends on the calling thread, after [LinkOutbox#claim] and [LinkOutbox#fill].
     void send() {
         try {
-            outbox.flush(out);
+            outbox.flush();
         } catch (IOException | RuntimeException e) {
             cannotSend(e);
         }
@@ -275,17 +273,25 @@ final class LinkConnection implements Link {
     }
 
     @Override
-    public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
-            throws IOException {
-        CallMessage.requireLength(request.length);
-        long end = System.nanoTime() + deadline.toNanos();
+    public LinkStream open(Opening opening, byte[] all) throws IOException {
+        return ask(Frame.Type.OPEN, opening, all, System.nanoTime() + ConnectedStream.WRITE_DEADLINE.toNanos());
+    }
+
+    /// Under one hold of the lock, so that a small request leaves in one batch with its opening and its end.
+    private ConnectedStream ask(Frame.Type type, Opening head, byte[] request, long end) throws IOException {
         ConnectedStream stream = null;
-        // Under one hold of the lock, so that a small request leaves in one batch with its opening.
+        boolean sends = false;
         lock.lock();
         try {
-            stream = open(Frame.Type.CALL, head);
+            // Nobody may wait for room with the sending in hand.
+            sends = request.length <= Math.min(peerWindowBytes, AT_ONCE_BYTES) && outbox.claim();
+            stream = open(type, head);
             stream.write(request, 0, request.length, end);
             stream.finish();
+            if (sends) {
+                outbox.fill();
+            }
+            return stream;
         } catch (IOException e) {
             if (stream != null) {
                 stream.close();
@@ -293,7 +299,18 @@ final class LinkConnection implements Link {
             throw e;
         } finally {
             lock.unlock();
+            if (sends) {
+                send();
+            }
         }
+    }
+
+    @Override
+    public byte[] call(Opening head, byte[] request, Duration deadline, Consumer<LinkStream> underWay)
+            throws IOException {
+        CallMessage.requireLength(request.length);
+        long end = System.nanoTime() + deadline.toNanos();
+        ConnectedStream stream = ask(Frame.Type.CALL, head, request, end);
         try {
             underWay.accept(stream);
             return CallMessage.read(stream, end);
@@ -398,7 +415,7 @@ final class LinkConnection implements Link {
 
     private void write() {
         try {
-            outbox.run(out);
+            outbox.run();
             fail("closed here");
         } catch (IOException | RuntimeException e) {
             cannotSend(e);
@@ -434,19 +451,9 @@ final class LinkConnection implements Link {
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
-    /// Notes every sign of life, not only whole frames: a large one takes its time on a slow line.
-    private final class Ear extends FilterInputStream {
-        Ear(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            int taken = super.read(into, offset, length);
-            heard = true;
-            outbox.heard();
-            return taken;
-        }
+    private void hear() {
+        heard = true;
+        outbox.heard();
     }
 
     private void take(Frame frame) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.posthouse.wire.CorkedOutput;
 
 /// What a link has still to send, and who sends it: a thread of its own, or one that has just queued something
 /// ([LinkSettings#writersSend]); one at a time.
@@ -20,6 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 final class LinkOutbox {
     /// Room for urgent frames and at least one of the largest frames.
     private static final int BATCH_BYTES = Frame.PAYLOAD_BYTES_MAX + (16 << 10);
+
+    /// What TLS sends in one piece.
+    private static final int RECORD_BYTES = 16 << 10;
 
     /// A peer that never reads lets credit and resets pile up; here it ends.
     private static final int URGENT_BYTES_MAX = 8 << 20;
@@ -33,6 +37,8 @@ final class LinkOutbox {
 
     private final ReentrantLock lock;
     private final LinkSettings settings;
+    private final OutputStream tls;
+    private final CorkedOutput below;
     private final Queue<Frame> urgent = new ArrayDeque<>();
     private final Queue<ConnectedStream> ring = new ArrayDeque<>();
     private final Set<ConnectedStream> waitingForRoom = new LinkedHashSet<>();
@@ -49,7 +55,10 @@ final class LinkOutbox {
     private int unheardBytes; // sent since
     private final ByteBuffer batch = ByteBuffer.allocate(BATCH_BYTES); // of whoever sends
 
-    LinkOutbox(ReentrantLock lock, LinkSettings settings) {
+    /// @param below what `tls` writes to
+    LinkOutbox(ReentrantLock lock, LinkSettings settings, OutputStream tls, CorkedOutput below) {
+        this.tls = tls;
+        this.below = below;
         this.lock = lock;
         this.settings = settings;
     }
@@ -166,10 +175,13 @@ final class LinkOutbox {
     /// wait for one here might wait behind thousands, and nothing would be sent meanwhile, not even signs of life.
     ///
     /// @throws IOException if the connection is lost: then nobody sends any more, and the link is to be ended
-    void flush(OutputStream out) throws IOException {
+    void flush() throws IOException {
         // Nothing, if the streams in the ring had been reset meanwhile.
-        out.write(batch.array(), 0, batch.position());
-        out.flush();
+        if (batch.position() > RECORD_BYTES) {
+            below.writeThrough(tls, batch.array(), batch.position());
+        } else {
+            tls.write(batch.array(), 0, batch.position());
+        }
         batch.clear();
         sending = false;
         if (more) {
@@ -180,7 +192,7 @@ final class LinkOutbox {
     /// Sends until [#close] or [#abort]. Wants no lock.
     ///
     /// @throws IOException if the connection is lost
-    void run(OutputStream out) throws IOException {
+    void run() throws IOException {
         thread = Thread.currentThread();
         boolean last = false;
         while (!last) {
@@ -204,7 +216,7 @@ final class LinkOutbox {
                 lock.unlock();
             }
             if (sends) {
-                flush(out);
+                flush();
             } else {
                 // No deadline: the link's own liveness ends the link, and with it this thread.
                 LockSupport.park(this);

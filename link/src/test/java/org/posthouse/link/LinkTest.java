@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.wire.WireReader;
 
 /// Calls, streams and notices over a link that stands.
@@ -67,6 +69,17 @@ class LinkTest {
                 }
             }
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, Link.AT_ONCE_BYTES, Link.AT_ONCE_BYTES + 1, 1 << 20})
+    void aStreamOpenedWithAllItsBytesBringsThemAndItsEnd(int length) throws IOException {
+        serveStreams("echo", stream -> stream.output().write(stream.input().readAllBytes()));
+        byte[] sent = new byte[length];
+        new Random(length).nextBytes(sent);
+        try (LinkStream stream = pair.link().open(LinkPair.opening("echo"), sent)) {
+            assertThat(stream.input().readAllBytes()).isEqualTo(sent);
+        }
     }
 
     @FunctionalInterface

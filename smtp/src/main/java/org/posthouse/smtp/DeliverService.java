@@ -210,7 +210,7 @@ public final class DeliverService implements LinkService {
     }
 
     private static void copy(InputStream in, long length, Delivery delivery) throws IOException {
-        byte[] block = new byte[BLOCK_BYTES];
+        byte[] block = new byte[Math.clamp(length, 1, BLOCK_BYTES)];
         long left = length;
         while (left > 0) {
             int taken = in.read(block, 0, (int) Math.min(left, block.length));

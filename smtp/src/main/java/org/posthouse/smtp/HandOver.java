@@ -1,16 +1,20 @@
 package org.posthouse.smtp;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
@@ -27,10 +31,11 @@ public final class HandOver {
     private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
     private static final int ANSWER_BYTES_MAX = 4096;
     private static final int STREAM_BYTES = 32 << 10;
+    private static final int HEAD_BYTES = 512; // as a rule
 
     private HandOver() {}
 
-    /// The bytes of a message.
+    /// The bytes of a message, which may be asked for again.
     @FunctionalInterface
     public interface Content {
         /// Writes all of them.
@@ -62,9 +67,7 @@ public final class HandOver {
     /// @throws IOException if the outcome is not known
     public static Optional<Answer> to(Link owner, Message message, Duration answerWithin) throws IOException {
         DeliveryHead head = message.head();
-        try (LinkStream stream = owner.open(head.opening(Map.of()))) {
-            return over(stream, owner.peer(), head, message.content(), answerWithin);
-        }
+        return over(owner, head.opening(Map.of()), head, message.content(), answerWithin, _ -> {});
     }
 
     /// The same where this node is the owner.
@@ -89,23 +92,52 @@ public final class HandOver {
         }
     }
 
-    /// Tries once over a stream that was opened for it; the caller closes it.
+    /// Tries once; a short message leaves together with the opening of its stream.
+    ///
+    /// @param underWay given the stream before anything is waited for
     static Optional<Answer> over(
-            LinkStream stream, String peer, DeliveryHead head, Content content, Duration answerWithin)
+            Link owner,
+            Opening opening,
+            DeliveryHead head,
+            Content content,
+            Duration answerWithin,
+            Consumer<LinkStream> underWay)
             throws IOException {
-        stream.readTimeout(answerWithin);
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream.output(), STREAM_BYTES));
+        Optional<byte[]> atOnce = ifShort(head, content);
+        try (LinkStream stream = atOnce.isPresent() ? owner.open(opening, atOnce.get()) : owner.open(opening)) {
+            underWay.accept(stream);
+            stream.readTimeout(answerWithin);
+            if (atOnce.isEmpty()) {
+                write(head, content, new BufferedOutputStream(stream.output(), STREAM_BYTES));
+                stream.finish();
+            }
+            String text = answer(stream.input());
+            if (text.startsWith(DeliverService.ANSWER)) {
+                return Optional.of(Answer.parse(text.substring(DeliverService.ANSWER.length())));
+            }
+            LOG.debug("{} says of {}: {}", owner.peer(), head.virtualServer(), text);
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<byte[]> ifShort(DeliveryHead head, Content content) throws IOException {
+        if (head.length() > Link.AT_ONCE_BYTES) {
+            return Optional.empty();
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream((int) head.length() + HEAD_BYTES);
+        write(head, content, bytes);
+        return bytes.size() <= Link.AT_ONCE_BYTES ? Optional.of(bytes.toByteArray()) : Optional.empty();
+    }
+
+    private static void write(DeliveryHead head, Content content, OutputStream to) throws IOException {
+        DataOutputStream out = new DataOutputStream(to);
         head.writeTo(out);
         content.copyTo(out);
         head.writeTrailer(out);
         out.flush();
-        stream.finish();
-        byte[] line = new WireReader(stream.input()).readLine(ANSWER_BYTES_MAX);
-        String text = new String(line, StandardCharsets.UTF_8);
-        if (text.startsWith(DeliverService.ANSWER)) {
-            return Optional.of(Answer.parse(text.substring(DeliverService.ANSWER.length())));
-        }
-        LOG.debug("{} says of {}: {}", peer, head.virtualServer(), text);
-        return Optional.empty();
+    }
+
+    private static String answer(InputStream in) throws IOException {
+        return new String(new WireReader(in, HEAD_BYTES).readLine(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.posthouse.link.Link;
-import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -156,10 +155,10 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
                         "delivery " + envelope.deliveryId(),
                         hungUp,
                         (owner, wait, left) -> {
-                            try (LinkStream stream = owner.open(opening)) {
-                                wait.use(owner, stream);
-                                Duration within = min(patience.attempt(), left);
-                                return HandOver.over(stream, owner.peer(), head, spool::copyTo, within);
+                            Duration within = min(patience.attempt(), left);
+                            try {
+                                return HandOver.over(
+                                        owner, opening, head, spool::copyTo, within, stream -> wait.use(owner, stream));
                             } finally {
                                 wait.done();
                             }

@@ -2,7 +2,6 @@ package org.posthouse.wire;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
@@ -17,6 +16,7 @@ public final class SocketReadAhead extends Socket {
 
     private final Socket below;
     private final InputStream input;
+    private final CorkedOutput output;
 
     /// @param input of that socket
     /// @param leastBytes what it holds while it waits
@@ -25,6 +25,7 @@ public final class SocketReadAhead extends Socket {
         super((SocketImpl) null); // it has no socket of its own
         this.below = below;
         this.input = new Input(input, leastBytes, mostBytes);
+        this.output = new CorkedOutput(below.getOutputStream());
     }
 
     /// Over the socket of a link, where much may come at any time.
@@ -95,12 +96,12 @@ public final class SocketReadAhead extends Socket {
         return input;
     }
 
-    // ---- all else that TLS asks of a socket, as it is ----
-
     @Override
-    public OutputStream getOutputStream() throws IOException {
-        return below.getOutputStream();
+    public CorkedOutput getOutputStream() {
+        return output;
     }
+
+    // ---- all else that TLS asks of a socket, as it is ----
 
     @Override
     public void close() throws IOException {

@@ -10,13 +10,19 @@ public final class WireReader {
     private static final int BUFFER_BYTES = 16 << 10;
 
     private final InputStream in;
-    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final byte[] buffer;
     private int next;
     private int end;
 
     /// Reads from a stream that this reader alone reads from now on.
     public WireReader(InputStream in) {
+        this(in, BUFFER_BYTES);
+    }
+
+    /// The same where little is to come.
+    public WireReader(InputStream in, int bufferBytes) {
         this.in = in;
+        this.buffer = new byte[bufferBytes];
     }
 
     /// The next byte, 0 to 255, or -1 at the end of the stream.
@@ -124,7 +130,7 @@ public final class WireReader {
     /// Reads some bytes: at least one, or -1 at the end of the stream.
     public int read(byte[] into, int offset, int length) throws IOException {
         if (next == end) {
-            if (length >= BUFFER_BYTES) {
+            if (length >= buffer.length) {
                 return in.read(into, offset, length);
             }
             if (!fill()) {
