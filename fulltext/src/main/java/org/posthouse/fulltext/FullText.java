@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
 /// the store, body by body.
 ///
 /// **What it costs.** While log entries are applied the thread works a tenth of the time, so that mail does not wait
-/// for it; else half of it. It looks at the store once a second at most, and not at all while nothing is applied. When
-/// a virtual server moves, sessions need all there is on both nodes to go on. So the new owner's index is opened some
-/// seconds later, and the old owner's closed as it was committed last: about a minute's work is done again.
+/// for it (a hundredth if no processor is idle); else half of it. It looks at the store once a second at most, and not
+/// at all while nothing is applied. When a virtual server moves, sessions need all there is on both nodes to go on. So
+/// the new owner's index is opened some seconds later, and the old owner's closed as it was committed last: about a
+/// minute's work is done again.
 ///
 /// A platform thread of its own, never interrupted: that would close Lucene's files.
 public final class FullText implements AutoCloseable {

@@ -3,6 +3,7 @@ package org.posthouse.fulltext;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.posthouse.mailstore.Processors;
 
 /// How fast the text index is made: a little work, then a rest, longer while mail comes in. One thread works.
 final class IndexPace {
@@ -37,7 +38,8 @@ final class IndexPace {
         if (worked < WORK_NANOS) {
             return;
         }
-        long rest = Math.min(REST_NANOS_MAX, worked * (busy ? RESTS_WHILE_BUSY : 1));
+        int rests = !busy ? 1 : Processors.busy() ? RESTS_WHILE_BUSY * Processors.SLOWER : RESTS_WHILE_BUSY;
+        long rest = Math.min(REST_NANOS_MAX, worked * rests);
         busy = false;
         long end = System.nanoTime() + rest;
         for (long left = rest; left > 0 && !stopping.getAsBoolean(); left = end - System.nanoTime()) {

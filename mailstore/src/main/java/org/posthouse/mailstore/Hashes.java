@@ -29,6 +29,9 @@ final class Hashes {
     /// The checksum of two byte strings one after the other, from the checksum of each and the length of the
     /// second: the first is multiplied by x^(8 * length) modulo the polynomial, by squaring.
     static int crc32cOfBoth(int first, int second, long secondLength) {
+        if (first == 0) { // as that of no bytes
+            return second;
+        }
         int power = 0x00800000; // x^8, in reflected bits
         int factor = 0x80000000; // 1
         for (long rest = secondLength; rest != 0; rest >>>= 1) {

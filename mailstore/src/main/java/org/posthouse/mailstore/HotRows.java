@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The rows that every delivery reads and most write (user, name, mailbox), as of the last batch, so that apply
-/// need not ask the index for them. Of the applying thread; other tables do not go through it.
+/// The rows that every delivery reads and most write (user, name, mailbox, flags, session), as of the last batch, so
+/// that apply need not ask the index for them. Of the applying thread; other tables do not go through it.
 final class HotRows {
     private static final int ROWS_MAX = 3000;
 
@@ -37,15 +37,15 @@ final class HotRows {
         }
     };
 
-    private static boolean hot(Key key) {
-        return switch (key.bytes[0]) {
-            case Keys.MAILBOX, Keys.NAME, Keys.USER -> true;
+    private static boolean hot(byte[] key) {
+        return switch (key[0]) {
+            case Keys.MAILBOX, Keys.NAME, Keys.USER, Keys.FLAGS, Keys.SESSION -> true;
             default -> false;
         };
     }
 
     byte[] get(Key key, Index index) {
-        if (!hot(key)) {
+        if (!hot(key.bytes)) {
             return index.get(key.bytes);
         }
         byte[] value = rows.get(key);
@@ -60,12 +60,19 @@ final class HotRows {
 
     /// A batch with this change of the row was written.
     void written(Key key, byte[] value) {
-        if (hot(key)) {
+        if (hot(key.bytes)) {
             if (value == null) {
                 rows.remove(key);
             } else {
                 rows.put(key, value);
             }
+        }
+    }
+
+    /// A batch was written with a change of the row that is not known here.
+    void forget(byte[] key) {
+        if (hot(key)) {
+            rows.remove(new Key(key));
         }
     }
 

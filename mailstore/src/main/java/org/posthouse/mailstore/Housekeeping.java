@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BooleanSupplier;
 
 /// What a storage group does beside its work: on the owner, `Expire` entries; on every replica, compaction, scrubbing
 /// and summaries. Driven by [#tick], which its caller calls about every second with its monotonic clock, and which
@@ -41,6 +42,7 @@ public final class Housekeeping implements AutoCloseable {
     private final StorageGroup group;
     private volatile Schedule schedule = Schedule.DEFAULT;
     private volatile Retention retention = Retention.NONE;
+    private final BooleanSupplier processorsBusy;
     private final Compaction compaction;
     private final Scrubber scrubber;
     private final Optional<Summarizer> summarizer;
@@ -58,10 +60,20 @@ public final class Housekeeping implements AutoCloseable {
     private long compactedNanos;
     private long scrubbedNanos;
     private boolean started;
+    private long appliedBefore;
+    private int yielded; // rounds in a row
 
     /// For one virtual server's replica in this process.
     public Housekeeping(StoreService store) {
+        this(store, () -> false);
+    }
+
+    /// The same where it shares the processors with mail.
+    ///
+    /// @param processorsBusy as [Processors#busy]
+    public Housekeeping(StoreService store, BooleanSupplier processorsBusy) {
         this.store = store;
+        this.processorsBusy = processorsBusy;
         this.group = store.group();
         this.compaction = new Compaction(group);
         this.scrubber = new Scrubber(group);
@@ -149,10 +161,22 @@ public final class Housekeeping implements AutoCloseable {
         }
         long nanos = Math.min(nowNanos - scrubbedNanos, TimeUnit.SECONDS.toNanos(10));
         scrubbedNanos = nowNanos;
+        if (yields()) {
+            return;
+        }
         scrubber.scrub(now.scrubBytesPerSecond * nanos / TimeUnit.SECONDS.toNanos(1));
         if (store.hasRoom()) {
             summarizer.ifPresent(Summarizer::run);
         }
+    }
+
+    /// Whether this round leaves the processors to the mail that comes in.
+    private boolean yields() {
+        long applied = group.applied().index();
+        boolean crowded = applied != appliedBefore && processorsBusy.getAsBoolean();
+        appliedBefore = applied;
+        yielded = crowded ? (yielded + 1) % Processors.SLOWER : 0;
+        return yielded > 0;
     }
 
     private void expire(long nowNanos, Schedule by, boolean may) {

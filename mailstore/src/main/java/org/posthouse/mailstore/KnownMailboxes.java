@@ -46,6 +46,11 @@ final class KnownMailboxes {
         return found;
     }
 
+    /// Whether it is known without a look; if not, it may still be there.
+    boolean has(String user, String name) {
+        return known.containsKey(new Name(user, name));
+    }
+
     /// Called when an action was carried out, before anybody is told.
     void applied(Action<?> action, Work work) {
         boolean mayChange =

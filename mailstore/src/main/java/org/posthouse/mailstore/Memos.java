@@ -2,6 +2,7 @@ package org.posthouse.mailstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -31,6 +32,12 @@ public class Memos {
             return found.size() < max;
         });
         return found;
+    }
+
+    /// One of them.
+    public Optional<String> get(String table, String key) {
+        return Optional.ofNullable(source.read(index -> index.get(Keys.named(Keys.MEMO, table, key))))
+                .map(text -> new String(text, UTF_8));
     }
 
     /// The table that is a user's own: [Action.Import] changes it, and it goes with the user.

@@ -30,7 +30,8 @@ final class Reads {
     boolean knows(String user) {
         Lock using = group.use();
         try {
-            return group.index().get(Keys.user(user)) != null;
+            return group.knownMailboxes().has(user, MailboxNameRules.INBOX)
+                    || group.index().get(Keys.user(user)) != null;
         } finally {
             using.unlock();
         }

@@ -1,7 +1,9 @@
 package org.posthouse.mailstore;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -16,6 +18,7 @@ final class Transaction implements AutoCloseable {
     private final WriteBatch batch = new WriteBatch();
     private final HotRows hot;
     private final Map<HotRows.Key, Row> rows = new HashMap<>();
+    private final List<byte[]> unread = new ArrayList<>(); // keys that went to the batch straight
     private long digestChange;
 
     private static final class Row {
@@ -59,7 +62,7 @@ final class Transaction implements AutoCloseable {
     /// Writes a logical row that does not exist.
     void insert(byte[] key, byte[] value) {
         digestChange += Hashes.row(key, value);
-        write(key, value);
+        writeUnread(key, value);
     }
 
     /// Replaces or deletes (`value` null) a logical row whose value was read otherwise, and which is not looked
@@ -69,7 +72,7 @@ final class Transaction implements AutoCloseable {
         if (value != null) {
             digestChange += Hashes.row(key, value);
         }
-        write(key, value);
+        writeUnread(key, value);
     }
 
     /// Writes (or with null deletes) a local row.
@@ -82,6 +85,11 @@ final class Transaction implements AutoCloseable {
 
     /// Writes (or with null deletes) a local row that is not looked at again.
     void writeLocal(byte[] key, byte[] value) {
+        writeUnread(key, value);
+    }
+
+    private void writeUnread(byte[] key, byte[] value) {
+        unread.add(key);
         write(key, value);
     }
 
@@ -125,6 +133,7 @@ final class Transaction implements AutoCloseable {
                 hot.written(key, row.now);
             }
         });
+        unread.forEach(hot::forget);
     }
 
     @Override

@@ -87,6 +87,37 @@ final class SummariesTest {
     }
 
     @Test
+    void whileMailComesToABusyMachineOneRoundInTenIsDone() throws IOException {
+        at.close();
+        at = new StoreFixture(folder, StoreSettings.defaults().withSummaries(new SummaryFormat() {
+            @Override
+            public boolean current(byte[] summary) {
+                return true;
+            }
+
+            @Override
+            public byte[] make(MailStore store, long bodyId) {
+                return new byte[] {1};
+            }
+        }));
+        try (Housekeeping housekeeping = new Housekeeping(at.store, () -> true)) {
+            long first = bodyOf(at.deliver("first"));
+            for (int round = 1; round <= Processors.SLOWER; round++) {
+                assertThat(kept(first)).isNull();
+                at.deliver("in round " + round);
+                housekeeping.work(0, true);
+            }
+            assertThat(kept(first)).isNotNull();
+
+            long last = bodyOf(at.deliver("last"));
+            housekeeping.work(0, true);
+            assertThat(kept(last)).isNull();
+            housekeeping.work(0, true); // nothing has come since
+            assertThat(kept(last)).isNotNull();
+        }
+    }
+
+    @Test
     void moreThanOneBatchIsKept() {
         TreeMap<Long, byte[]> made = new TreeMap<>();
         for (int i = 0; i < 150; i++) {

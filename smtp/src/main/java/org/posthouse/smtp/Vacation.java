@@ -31,8 +31,7 @@ public record Vacation(
 
     /// As it is stored; not enabled for a user who never set one.
     public static Vacation of(MailStore store, String user) {
-        String memo =
-                store.memos().read(store.memos().tableOf(user), KEY, KEY, 1).get(KEY);
+        String memo = store.memos().get(store.memos().tableOf(user), KEY).orElse(null);
         if (memo == null) {
             return NONE;
         }
