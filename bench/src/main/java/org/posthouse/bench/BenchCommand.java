@@ -26,6 +26,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         subcommands = {
             ImapBench.class,
+            ReplicationBench.class,
+            ScaleBench.class,
             Pop3Bench.class,
             NewsBench.class,
             BackupBench.class,
@@ -46,6 +48,9 @@ public final class BenchCommand implements Callable<Integer> {
 
     /// For work in bulk also the heap that a node has on a machine of 8 GB.
     static final String FULL_SIZE = OPTIMISED + " -Xms128m -Xmx2g";
+
+    /// For several processes under load for minutes: a heap that is not collected all the time.
+    static final String REAL_MACHINE = OPTIMISED + " -Xms1g -Xmx1g -Xmn256m";
 
     private static final int WARM_UP_CONNECTIONS = 32;
 

@@ -98,7 +98,7 @@ final class IdleMemory {
     }
 
     /// What a Java process' heap holds after a full collection; 0 of any other process.
-    private static long liveBytes(long pid) throws IOException {
+    static long liveBytes(long pid) throws IOException {
         boolean java = ProcessHandle.of(pid)
                 .flatMap(process -> process.info().command())
                 .filter(command -> command.endsWith("/java"))

@@ -34,7 +34,7 @@ final class ImapBench implements Callable<Integer> {
     private static final int SCALE_LETTER_BYTES = 1_000;
 
     /// Dovecot's high-performance mode: login processes stay, one for each processor.
-    private static final String FAST_LOGIN = """
+    static final String FAST_LOGIN = """
             service imap-login {
               service_count = 0
               process_min_avail = %d

@@ -12,7 +12,6 @@ import org.posthouse.testkit.RunningSample;
 /// Switches the text index of a sample cluster's one virtual server, as an operator would. Clients lose their
 /// connections.
 final class TextIndexSwitch {
-    private static final String RESOURCE = "vs1/imap";
     private static final String CAUGHT_UP = "the text index has caught up";
     private static final Duration CAUGHT_UP_WITHIN = Duration.ofMinutes(5);
     private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -51,10 +50,16 @@ final class TextIndexSwitch {
     }
 
     private void set(String value) throws IOException {
+        set(cluster, "vs1", value);
+    }
+
+    /// @param value `on` or `off`
+    static void set(RunningSample cluster, String virtualServer, String value) throws IOException {
+        String resource = virtualServer + "/imap";
         for (List<String> command : List.of(
-                List.of("resource", "offline", RESOURCE),
-                List.of("resource", "prop", RESOURCE, "full-text=" + value),
-                List.of("resource", "online", RESOURCE))) {
+                List.of("resource", "offline", resource),
+                List.of("resource", "prop", resource, "full-text=" + value),
+                List.of("resource", "online", resource))) {
             var _ = cluster.command(command.toArray(String[]::new));
         }
     }

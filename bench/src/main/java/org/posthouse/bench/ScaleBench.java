@@ -1,0 +1,145 @@
+package org.posthouse.bench;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.Processes;
+import org.posthouse.testkit.RunningSample;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// What a cluster costs, and how it fails over, as one thing in it grows.
+@Command(
+        name = "scale",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Grows a sample cluster of four nodes and two front ends step by step. At each step it measures"
+                + " what the idle cluster takes, kills the node that owns most, and starts it again.")
+final class ScaleBench implements Callable<Integer> {
+    private static final String ROOMY = "-Xmx2g -XX:MaxDirectMemorySize=2g";
+
+    /// What grows.
+    enum What {
+        /// Virtual servers, with one user each.
+        SERVERS,
+        /// Users, with one message each.
+        USERS,
+        /// IMAP connections in IDLE.
+        IDLE
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "WHAT", description = "One of ${COMPLETION-CANDIDATES}.")
+    private What what;
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COUNT", description = "The steps, e.g. 10 30 100.")
+    private List<Integer> counts;
+
+    @Option(names = "--seconds", defaultValue = "10", description = "Of idleness. Default: ${DEFAULT-VALUE}.")
+    private int seconds;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "FOLDER",
+            defaultValue = "/tmp",
+            description = "Where temporary folders are made. Default: ${DEFAULT-VALUE}.")
+    private Path parent;
+
+    @Override
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        Optional<String> missing = RunningSample.missing();
+        if (missing.isPresent()) {
+            out.println("Nothing is measured: " + missing.get() + ".");
+            return 1;
+        }
+        out.println("Posthouse bench scale: all processes together");
+        out.print(Conditions.conditions(parent, Duration.ofSeconds(1)));
+        out.flush();
+        RunningSample.Layout layout = Growth.layout(what == What.IDLE).with("POSTHOUSE_NODE_JAVA_OPTS", ROOMY);
+        try (RunningSample cluster = RunningSample.start(Files.createTempDirectory(parent, "posthouse-bench"), layout);
+                Growth growth = new Growth(cluster)) {
+            for (int count : counts.stream().sorted().toList()) {
+                long begun = System.nanoTime();
+                switch (what) {
+                    case SERVERS -> growth.servers(count);
+                    case USERS -> growth.users(count);
+                    case IDLE -> growth.idle(count);
+                }
+                ClusterStatus status = cluster.awaitSafe(Growth.PATIENCE);
+                out.printf(Locale.ROOT, "%,d %s, after %.0f s%n", count, name(), secondsSince(begun));
+                out.println("  idle      " + idle(cluster.processes()));
+                out.flush();
+                loseANode(out, cluster, growth, status);
+            }
+            return 0;
+        }
+    }
+
+    private String name() {
+        return switch (what) {
+            case SERVERS -> "virtual servers";
+            case USERS -> "users";
+            case IDLE -> "idle connections";
+        };
+    }
+
+    private String idle(List<Long> processes) throws IOException {
+        long live = 0;
+        for (long pid : processes) {
+            live += IdleMemory.liveBytes(pid);
+        }
+        long before = processes.stream().mapToLong(Processes::cpuMillis).sum();
+        long begun = System.nanoTime();
+        LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
+        long used = processes.stream().mapToLong(Processes::cpuMillis).sum() - before;
+        return String.format(
+                Locale.ROOT,
+                "%.0f%% of a core, %,d MB resident, %,d MB live in heaps, %,d threads",
+                used / 10.0 / secondsSince(begun),
+                processes.stream().mapToLong(Processes::residentBytes).sum() >> 20,
+                live >> 20,
+                processes.stream().mapToLong(Processes::threads).sum());
+    }
+
+    private static void loseANode(PrintWriter out, RunningSample cluster, Growth growth, ClusterStatus before)
+            throws IOException {
+        ClusterStatus status = cluster.awaitSafe(Growth.PATIENCE);
+        ClusterStatus.Node victim = status.nodes().stream()
+                .max(Comparator.comparingInt(node -> status.ownedBy(node.name()).size()))
+                .orElseThrow();
+        List<String> owned = status.ownedBy(victim.name());
+        List<Long> millis = growth.millisUntilMailIsTaken(owned, () -> Processes.kill(victim.pid()));
+        out.printf(
+                Locale.ROOT,
+                "  failover  of %d virtual servers: mail taken after %,d ms (median), %,d ms (last)%s%n",
+                owned.size(),
+                millis.get(millis.size() / 2),
+                millis.getLast(),
+                status.epochs().equals(before.epochs()) ? "" : "; owners had changed while it was idle");
+        long begun = System.nanoTime();
+        cluster.startNode(victim.name());
+        var _ = cluster.awaitSafe(Growth.PATIENCE);
+        out.printf(Locale.ROOT, "  start     of that node: all safe again after %.0f s%n", secondsSince(begun));
+        growth.requireIdlers();
+        out.flush();
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
+    }
+}
