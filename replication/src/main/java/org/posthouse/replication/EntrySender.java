@@ -215,7 +215,9 @@ final class EntrySender extends GrpcLogAppender {
 
     /// How long a voter is left alone yet for which no commit waits, since the heir keeps up.
     private long restMillis() {
-        return waitsFor(heir()) && !heirLate ? REST_MILLIS - sinceSentMillis() : 0;
+        return waitsFor(heir()) && !heirLate && senders.twoAreAMajority(getServer())
+                ? REST_MILLIS - sinceSentMillis()
+                : 0;
     }
 
     private long sinceSentMillis() {

@@ -31,6 +31,10 @@ import org.slf4j.LoggerFactory;
 /// one flush writes, and no record that the torn entry was committed. Anything else was on disk once, may have been
 /// acknowledged, and makes the group's folder unusable: [Damaged].
 ///
+/// That errs in two ways. A follower that was sent an entry and its commit record at once is set aside for a mere tear,
+/// and filled from the majority that has the entry. And zeroes in a damaged entry are taken for a tear until its record
+/// follows ([CommitRecords]).
+///
 /// Ratis counts all that it finds in the log as on disk. Of the file that was being written that is not so: the process
 /// may have ended, or the disk failed, before it was forced, and the kernel has it in memory only. Forcing it again
 /// after a failure brings nothing to disk (the kernel takes it for written), so it is written once more.

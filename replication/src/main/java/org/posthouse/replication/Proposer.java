@@ -177,7 +177,7 @@ final class Proposer {
         progress.beginAppend();
         try {
             reply = ratis.submitClientRequestAsync(request(proposal, RaftClientRequest.writeRequestType()));
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) { // the next batch waits for its answer
             underWay.decrementAndGet();
             failed(proposal, e);
             return;

@@ -11,10 +11,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// What the [EntrySender]s of a group's latest leader in this process have in common.
 final class Senders {
-    private record Heir(RaftConfiguration of, RaftPeerId id) {}
+    private record Heir(RaftConfiguration of, RaftPeerId id, boolean makesAMajority) {}
 
     private final Map<RaftPeerId, EntrySender> byFollower = new ConcurrentHashMap<>();
-    private volatile Heir heir = new Heir(null, null);
+    private volatile Heir heir = new Heir(null, null, false);
     private volatile boolean batching;
 
     void add(EntrySender sender) {
@@ -30,6 +30,15 @@ final class Senders {
     /// The one other voter that has the leader's priority; null if there is none, or more than one, or if the leader
     /// has no priority.
     RaftPeerId heir(RaftServer.Division leader) {
+        return known(leader).id();
+    }
+
+    /// Not so while a replica is moved, by way of four voters.
+    boolean twoAreAMajority(RaftServer.Division leader) {
+        return known(leader).makesAMajority();
+    }
+
+    private Heir known(RaftServer.Division leader) {
         RaftConfiguration members = leader.getRaftConf();
         Heir known = heir;
         if (known.of() != members) {
@@ -39,10 +48,14 @@ final class Senders {
                     .map(RaftPeer::getId)
                     .filter(id -> !id.equals(leader.getId()))
                     .toList();
-            known = new Heir(members, heirs.size() == 1 ? heirs.getFirst() : null);
+            known = new Heir(
+                    members,
+                    heirs.size() == 1 ? heirs.getFirst() : null,
+                    members.getPreviousPeers().isEmpty()
+                            && members.getCurrentPeers().size() <= 3);
             heir = known;
         }
-        return known.id();
+        return known;
     }
 
     /// Wakes no sender before all of these entries are in the log, so that they leave in one message. For one thread

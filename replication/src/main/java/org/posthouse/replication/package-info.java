@@ -97,8 +97,7 @@
 /// - An entry that gets its place in the log just as leadership is handed over makes the target's log too short to be
 ///   elected, and a third member is: [Proposer#hold] keeps entries back meanwhile.
 /// - Each entry goes to each follower by itself, and each commit by a message of its own; [EntrySender] gathers them.
-/// - A sender or the applying thread misses a signal that comes just before it waits. Senders have a [Wakeup]; the
-///   other looks again after 100 ms.
+/// - A sender or the applying thread misses a signal that comes just before it waits. They get a [Wakeup].
 /// - Each commit is followed by a record of it, and so by a second flush; switched off for [CommitRecords].
 /// - A log file is lengthened with zeroes before entries are written, whatever is set; [LogInspector] reckons with it.
 /// - A change of members whose new one is silent fails only while the leader has nothing else to do; [EntrySender]
