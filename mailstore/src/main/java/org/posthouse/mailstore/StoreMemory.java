@@ -18,9 +18,13 @@ public final class StoreMemory implements AutoCloseable {
     private final LRUCache cache;
     private final WriteBufferManager writeBuffers;
 
-    /// 24 MB, of which memtables take 16 at most.
+    /// A sixteenth of the heap's limit, besides the heap, and 24 MB at least. Memtables take two thirds at most.
     public StoreMemory() {
-        this(24L << 20, 16L << 20);
+        this(Math.max(24L << 20, Runtime.getRuntime().maxMemory() / 16));
+    }
+
+    private StoreMemory(long cacheBytes) {
+        this(cacheBytes, cacheBytes / 3 * 2);
     }
 
     /// @param cacheBytes for blocks, filters and memtables together
