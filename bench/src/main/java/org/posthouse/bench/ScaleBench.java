@@ -46,7 +46,7 @@ final class ScaleBench implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "WHAT", description = "One of ${COMPLETION-CANDIDATES}.")
     private What what;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COUNT", description = "The steps, e.g. 10 30 100.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COUNT", description = "The steps, e.g. 10 30 64.")
     private List<Integer> counts;
 
     @Option(names = "--seconds", defaultValue = "10", description = "Of idleness. Default: ${DEFAULT-VALUE}.")
@@ -98,21 +98,16 @@ final class ScaleBench implements Callable<Integer> {
         };
     }
 
-    private String idle(List<Long> processes) throws IOException {
-        long live = 0;
-        for (long pid : processes) {
-            live += IdleMemory.liveBytes(pid);
-        }
+    private String idle(List<Long> processes) {
         long before = processes.stream().mapToLong(Processes::cpuMillis).sum();
         long begun = System.nanoTime();
         LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
         long used = processes.stream().mapToLong(Processes::cpuMillis).sum() - before;
         return String.format(
                 Locale.ROOT,
-                "%.0f%% of a core, %,d MB resident, %,d MB live in heaps, %,d threads",
+                "%.0f%% of a core, %,d MB resident, %,d threads",
                 used / 10.0 / secondsSince(begun),
                 processes.stream().mapToLong(Processes::residentBytes).sum() >> 20,
-                live >> 20,
                 processes.stream().mapToLong(Processes::threads).sum());
     }
 
@@ -133,8 +128,10 @@ final class ScaleBench implements Callable<Integer> {
                 status.epochs().equals(before.epochs()) ? "" : "; owners had changed while it was idle");
         long begun = System.nanoTime();
         cluster.startNode(victim.name());
-        var _ = cluster.awaitSafe(Growth.PATIENCE);
-        out.printf(Locale.ROOT, "  start     of that node: all safe again after %.0f s%n", secondsSince(begun));
+        long pid = cluster.awaitSafe(Growth.PATIENCE).node(victim.name()).pid();
+        out.printf(Locale.ROOT, "  start     of that node: all safe again after %.0f s", secondsSince(begun));
+        // Of one that owns nothing: the collection stops it for long enough to cause a failover.
+        out.printf(Locale.ROOT, "; %,d MB live in its heap%n", IdleMemory.liveBytes(pid) >> 20);
         growth.requireIdlers();
         out.flush();
     }
