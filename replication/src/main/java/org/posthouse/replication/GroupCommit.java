@@ -37,11 +37,12 @@ final class GroupCommit {
     private void begin(List<Proposal> batch) {
         log.accept(batch);
         var _ = CompletableFuture.allOf(batch.stream().map(each -> each.answer).toArray(CompletableFuture[]::new))
-                .whenComplete((_, _) -> ended());
+                .whenComplete((_, failure) -> ended(failure == null));
     }
 
-    /// On a thread of Ratis, which may hold its locks.
-    private void ended() {
+    /// Answers come on the thread that applies, which goes on at once: a virtual thread would wait behind thousands of
+    /// sessions after a failover. Failures come on threads that hold Ratis' locks.
+    private void ended(boolean answered) {
         lock.lock();
         try {
             underWay = !waiting.isEmpty();
@@ -51,7 +52,11 @@ final class GroupCommit {
         } finally {
             lock.unlock();
         }
-        Thread.ofVirtual().name("group-commit").start(() -> begin(take()));
+        if (answered) {
+            begin(take());
+        } else {
+            Thread.ofVirtual().name("group-commit").start(() -> begin(take()));
+        }
     }
 
     private List<Proposal> take() {
