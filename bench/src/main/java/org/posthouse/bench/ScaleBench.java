@@ -46,7 +46,7 @@ final class ScaleBench implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "WHAT", description = "One of ${COMPLETION-CANDIDATES}.")
     private What what;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COUNT", description = "The steps, e.g. 10 30 64.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COUNT", description = "The steps, e.g. 10 30.")
     private List<Integer> counts;
 
     @Option(names = "--seconds", defaultValue = "10", description = "Of idleness. Default: ${DEFAULT-VALUE}.")
