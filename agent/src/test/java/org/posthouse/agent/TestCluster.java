@@ -226,11 +226,11 @@ final class TestCluster implements AutoCloseable {
         return operator.await("node:" + node, PATIENCE);
     }
 
-    /// Waits until all replicas of each virtual server have the same digest at the same index.
+    /// Waits until all replicas of each virtual server have applied as much, and have the same digest.
     void awaitEqualDigests() {
         awaitStatus("equal digests", status -> status.virtualServers().stream()
                 .allMatch(server -> server.replicas().stream()
-                                        .map(StatusReport.ReplicaStatus::digest)
+                                        .map(replica -> replica.appliedIndex() + " " + replica.digest())
                                         .distinct()
                                         .count()
                                 == 1
