@@ -41,6 +41,22 @@ class GroupCommitTest {
     }
 
     @Test
+    void whatWaitsBehindABatchThatFindsNoMajorityIsRefusedAndInNoLog() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(3, 2)) {
+            Node leader = cluster.leader();
+            leader.propose("a");
+            cluster.others(leader).forEach(Node::stop);
+            CompletableFuture<byte[]> first = leader.member.propose(new byte[1]);
+            CompletableFuture<byte[]> behind = leader.member.propose(new byte[1]);
+            Wait.until("both to be answered", () -> first.isDone() && behind.isDone());
+            assertThat(first).isCompletedExceptionally();
+            assertThat(behind.exceptionNow())
+                    .isInstanceOfSatisfying(ReplicationException.class, e -> assertThat(e.kind())
+                            .isNotEqualTo(ReplicationException.Kind.UNKNOWN));
+        }
+    }
+
+    @Test
     void aSignalBeforeTheWaitCountsOnce() throws InterruptedException {
         Wakeup wakeup = new Wakeup();
         wakeup.signal();
