@@ -10,16 +10,12 @@ import org.posthouse.mailstore.MailStore;
 /// IDLE (RFC 2177). This thread waits for `DONE`; when something happens in the mailbox a [Teller] tells it. So an
 /// idle session costs one waiting virtual thread.
 final class IdleCommand implements ImapCommand {
-    /// Thunderbird hears nothing any more, until it does something else, if it is told of something in the moment after
-    /// it was asked to go on: it looks out for news before it knows that it idles.
-    private static final Duration QUIET = Duration.ofMillis(100);
-
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
         in.expectEnd();
         Teller teller = new Teller(session, () -> session.tell(Telling.ALL));
         session.tell(Telling.ALL);
-        teller.rest(QUIET);
+        teller.rest(session.limits().idleQuiet());
         session.askToGoOn("idling");
         MailStore.Watch watch = session.selected() == null
                 ? () -> {}

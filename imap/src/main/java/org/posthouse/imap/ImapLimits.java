@@ -20,6 +20,8 @@ import java.time.Duration;
 /// @param loginTimeout how long a client may say nothing before login
 /// @param idleTimeout the same after login, IDLE included (RFC 3501 section 5.4: at least 30 min)
 /// @param idleNotice how often IDLE says that the connection still stands
+/// @param idleQuiet how long IDLE tells nothing after its `+`. Thunderbird looks out for news before it knows that it
+///     idles, and if there are some in that moment, hears nothing any more until it does something else.
 /// @param commitDeadline how long a change waits for a majority
 public record ImapLimits(
         int lineBytesMax,
@@ -38,6 +40,7 @@ public record ImapLimits(
         Duration loginTimeout,
         Duration idleTimeout,
         Duration idleNotice,
+        Duration idleQuiet,
         Duration commitDeadline) {
 
     /// Commands of 1 MB (64 kB before login), messages of 64 MB, 30 min of silence (1 min before login).
@@ -58,6 +61,7 @@ public record ImapLimits(
             Duration.ofMinutes(1),
             Duration.ofMinutes(30),
             Duration.ofMinutes(2),
+            Duration.ofMillis(100),
             Duration.ofSeconds(30));
 
     /// With another longest message.
@@ -79,6 +83,7 @@ public record ImapLimits(
                 loginTimeout,
                 idleTimeout,
                 idleNotice,
+                idleQuiet,
                 commitDeadline);
     }
 
@@ -101,6 +106,7 @@ public record ImapLimits(
                 loginTimeout,
                 idleTimeout,
                 idleNotice,
+                idleQuiet,
                 commitDeadline);
     }
 
@@ -123,6 +129,7 @@ public record ImapLimits(
                 loginTimeout,
                 idleTimeout,
                 idleNotice,
+                idleQuiet,
                 commitDeadline);
     }
 
@@ -145,6 +152,7 @@ public record ImapLimits(
                 loginTimeout,
                 idleTimeout,
                 idleNotice,
+                idleQuiet,
                 commitDeadline);
     }
 
@@ -167,6 +175,7 @@ public record ImapLimits(
                 beforeLogin,
                 afterLogin,
                 notice,
+                idleQuiet,
                 commitDeadline);
     }
 }

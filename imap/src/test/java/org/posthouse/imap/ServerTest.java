@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,13 +59,17 @@ class ServerTest {
     }
 
     private static ImapLimits dropping(long bytes) {
+        return limits(bytes, ImapLimits.DEFAULT.idleQuiet());
+    }
+
+    private static ImapLimits limits(long dropBytes, Duration idleQuiet) {
         ImapLimits usual = ImapLimits.DEFAULT;
         return new ImapLimits(
                 usual.lineBytesMax(),
                 usual.lineBytesBeforeLoginMax(),
                 usual.argumentBytesMax(),
                 usual.appendBytesMax(),
-                bytes,
+                dropBytes,
                 usual.searchKeysMax(),
                 usual.depthMax(),
                 usual.messagesMax(),
@@ -76,6 +81,7 @@ class ServerTest {
                 usual.loginTimeout(),
                 usual.idleTimeout(),
                 usual.idleNotice(),
+                idleQuiet,
                 usual.commitDeadline());
     }
 
@@ -200,19 +206,23 @@ class ServerTest {
         }
     }
 
-    /// It never fails by a slow machine: the time begins before IDLE is said.
     @Test
     void idleTellsNothingInTheMomentAfterItsPlus() throws IOException {
+        assertThat(ImapLimits.DEFAULT.idleQuiet()).isPositive();
+        restart(limits(ImapLimits.DEFAULT.dropBytesMax(), Duration.ofDays(1)), true);
         try (Socket client = connect()) {
             InputStream in = client.getInputStream();
             client.getOutputStream().write((LOGIN + "\r\na2 SELECT INBOX\r\n").getBytes(StandardCharsets.US_ASCII));
             awaitHeard(in, "a2 OK");
-            long said = System.nanoTime();
             client.getOutputStream().write("a3 IDLE\r\n".getBytes(StandardCharsets.US_ASCII));
             awaitHeard(in, "+ idling\r\n");
             server.server().serve(MemoryDuplex.saying(LOGIN, "b2 APPEND INBOX {4+}", "x: y"), server::logIn);
+            int patience = client.getSoTimeout();
+            client.setSoTimeout(100);
+            assertThatThrownBy(in::read).isInstanceOf(SocketTimeoutException.class);
+            client.setSoTimeout(patience);
+            client.getOutputStream().write("DONE\r\na4 NOOP\r\n".getBytes(StandardCharsets.US_ASCII));
             awaitHeard(in, "EXISTS");
-            assertThat(Duration.ofNanos(System.nanoTime() - said)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
         }
     }
 
