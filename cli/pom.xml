@@ -3,8 +3,8 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>cli</artifactId>
-  <!-- No other module is built beside this one. -->
-  <properties><forkCount>2</forkCount></properties>
+  <!-- No other module is built beside this one, and its tests wait half of their time. -->
+  <properties><forkCount>3</forkCount></properties>
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
