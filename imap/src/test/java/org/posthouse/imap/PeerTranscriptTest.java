@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Transcript;
@@ -26,6 +28,7 @@ import org.posthouse.testkit.Transcript;
 ///
 /// A case that is marked with the peer's name (`dovecot`, or that of `-Dimap.peer.marks`) has to fail, all others
 /// have to pass. Those that need a capability the peer lacks, or are about our own choices, are skipped.
+@Execution(ExecutionMode.CONCURRENT)
 class PeerTranscriptTest {
     private static final String PEER = System.getProperty("imap.peer", "");
     private static final String PASSWORD = System.getProperty("imap.peer.password", Dovecot.PASSWORD);
@@ -85,6 +88,7 @@ class PeerTranscriptTest {
     }
 
     @TestFactory
+    @Execution(ExecutionMode.SAME_THREAD)
     Stream<DynamicContainer> transcripts() throws IOException {
         return Transcripts.tests(PeerTranscriptTest::play);
     }

@@ -298,6 +298,9 @@ class LinkTest {
 
     @Test
     void aStreamWhosePeerIsSilentForTooLongIsReadNoMore() throws IOException {
+        // Silence is noticed at the next tick, a quarter of the liveness.
+        pair.close();
+        pair = new LinkPair(folder.resolve("quick"), LinkSettings.DEFAULT.withLiveness(Duration.ofSeconds(8)));
         serveStreams("echo", LinkTest::echo);
         try (LinkStream stream = pair.link().open(LinkPair.opening("echo"))) {
             stream.silenceLimit(Duration.ofMillis(20));
