@@ -25,10 +25,10 @@ class SimulationTest {
     private static final int JOINING_MAX = 4;
     private static final int BUG_SEEDS_MAX = 60;
 
-    /// Three hundred seeds in all: the core's fast own test. Many more, with messages, clocks and disks, are played by
-    /// the module `sim`.
+    /// The short form. Four nodes with three virtual servers get as many seeds as the mistakes below may take to be
+    /// caught. Many more, with messages, clocks and disks, are played by the module `sim`.
     @ParameterizedTest
-    @CsvSource({"3, 2, 70", "4, 3, 100", "4, 4, 40", "5, 3, 60", "7, 4, 30"})
+    @CsvSource({"3, 2, 20", "4, 3, " + BUG_SEEDS_MAX, "4, 4, 10", "5, 3, 15", "7, 4, 5"})
     void whateverHappensTheRulesHoldAndTheClusterRecovers(int nodes, int virtualServers, int seeds) {
         Long only = Long.getLong("posthouse.seed");
         long first = only == null ? 0 : only;

@@ -68,6 +68,7 @@ abstract class Campaign implements Callable<Integer> {
     private final List<RunningCluster> clusters = new CopyOnWriteArrayList<>();
     private Optional<Ground> ground = Optional.empty();
     private Ledger ledger = new Ledger();
+    private Duration diskMeasuredFor = Duration.ofSeconds(1);
     private CampaignReport report;
     private Random random;
     private long seed;
@@ -98,6 +99,12 @@ abstract class Campaign implements Callable<Integer> {
     final void on(Ground given) {
         ground = Optional.of(given);
         ledger = given.ledger();
+    }
+
+    /// Has this campaign spare the machine, as a test whose figures nobody compares.
+    final void inShortForm() {
+        lull.allow();
+        diskMeasuredFor = Duration.ofMillis(50);
     }
 
     /// What was sent to the cluster.
@@ -151,7 +158,7 @@ abstract class Campaign implements Callable<Integer> {
             report.print("Nothing was tried: " + missing.get() + ".\n");
             return 2;
         }
-        report.print(Conditions.conditions(parent, Duration.ofSeconds(1)));
+        report.print(Conditions.conditions(parent, diskMeasuredFor));
         Duration limit = limitMinutes == null ? limit() : Duration.ofMinutes(limitMinutes);
         ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().factory());

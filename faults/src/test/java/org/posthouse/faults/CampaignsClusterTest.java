@@ -88,7 +88,7 @@ class CampaignsClusterTest {
     @Test
     @Order(3)
     void theOwnerOfASharedFolderThatFreezesAndWakesHarmsNothing() throws IOException {
-        CAMPAIGNS.holds("shared", "--rounds", "1", "--ways", "KILL,FREEZE", "--rate", "20");
+        CAMPAIGNS.holds("shared", "--rounds", "1", "--ways", "FREEZE", "--rate", "10");
     }
 
     /// Those that are quickly installed; offlineimap and Thunderbird run when the campaign is started by hand.

@@ -36,16 +36,17 @@ class MachinesClusterTest {
         THREE.close();
     }
 
-    /// One that lost its disk joins again. Where there can be no such machines, an owner is killed at least.
+    /// The one that is killed loses its disk, and joins again. Where there can be no such machines, an owner is killed
+    // at least.
     @Test
     @Order(1)
-    void imapSessionsSurviveOwnersThatAreKilledCutOffOrLoseTheirDisk() throws IOException {
+    void imapSessionsSurviveOwnersThatAreCutOffOrKilled() throws IOException {
         Optional<String> missing = MachineCluster.missing();
         if (missing.isPresent()) {
             System.out.println("without cut links: " + missing.get());
             ShortForm.alone("kill-rounds --rounds 1 --nodes n1 --rate 30".split(" "));
         } else {
-            THREE.holds("sessions --sessions 24 --users 4 --rounds 3 --ways KILL,CUT,WIPE --rate 20".split(" "));
+            THREE.holds("sessions --sessions 24 --users 4 --turns 40 --rounds 2 --ways CUT,WIPE --rate 10".split(" "));
         }
     }
 

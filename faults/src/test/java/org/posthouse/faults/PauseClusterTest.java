@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,9 @@ class PauseClusterTest {
     void aPauseOfASingleNodeCutsNoSession() throws IOException {
         Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        try (RunningSample cluster = RunningSample.start(folder.resolve("one"), RunningSample.Layout.single())) {
+        var layout =
+                new RunningSample.Layout(1, 1, 0, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+        try (RunningSample cluster = RunningSample.start(folder.resolve("one"), layout)) {
             InetSocketAddress imap = cluster.imap(1);
             String epoch = epoch(cluster);
             try (ImapClient session =

@@ -68,7 +68,7 @@ final class ShortForm implements AutoCloseable {
     private static void run(Ground ground, String... arguments) throws IOException {
         CommandLine line = FaultsCommand.commandLine();
         Campaign campaign = line.getSubcommands().get(arguments[0]).getCommand();
-        campaign.lull().allow();
+        campaign.inShortForm();
         if (ground != null) {
             campaign.on(ground);
         }

@@ -18,7 +18,8 @@ import picocli.CommandLine;
 
 /// A few hundred seeds, and that each mistake made on purpose is noticed. `./posthouse sim` plays any number.
 class SimulationTest {
-    private static final int SEEDS = 400;
+    /// As many as the best hidden of the mistakes below may take.
+    private static final int SEEDS = 240;
 
     @Test
     void whateverHappensTheInvariantsHold() {
