@@ -11,16 +11,4 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Servers that live for seconds gain nothing from the optimising compiler. -->
-          <environmentVariables><POSTHOUSE_NODE_JAVA_OPTS>${test.compiler}</POSTHOUSE_NODE_JAVA_OPTS></environmentVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

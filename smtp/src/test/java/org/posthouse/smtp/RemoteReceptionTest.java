@@ -12,12 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -39,6 +40,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.session.Owners;
 import org.posthouse.smtp.PipeLink.Fault;
 import org.posthouse.smtp.Reception.RecipientAnswer;
+import org.posthouse.testkit.Wait;
 
 /// A front end's reception, with links and owners that fail in every way there is: one message, one delivery.
 @Timeout(60)
@@ -77,7 +79,7 @@ class RemoteReceptionTest {
 
     private static final class FakeOwners implements Owners {
         private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
-        private final Semaphore watching = new Semaphore(0);
+        private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
         private volatile Optional<Link> owner = Optional.empty();
 
         void now(Link link) {
@@ -85,21 +87,23 @@ class RemoteReceptionTest {
             watchers.forEach(Runnable::run);
         }
 
-        void awaitWatchers(int count) throws InterruptedException {
-            if (!watching.tryAcquire(count, 10, TimeUnit.SECONDS)) {
-                throw new AssertionError("nobody waits for an owner");
-            }
+        /// Until so many in all have been told that there is no owner.
+        void awaitWaiting(int count) {
+            Wait.until(count + " wait for an owner", () -> waiting.size() >= count);
         }
 
         @Override
         public Optional<Link> owner(String virtualServer) {
-            return owner;
+            Optional<Link> now = owner;
+            if (now.isEmpty()) {
+                waiting.add(Thread.currentThread());
+            }
+            return now;
         }
 
         @Override
         public Watch watch(String virtualServer, Runnable changed) {
             watchers.add(changed);
-            watching.release();
             return () -> watchers.remove(changed);
         }
     }
@@ -267,7 +271,7 @@ class RemoteReceptionTest {
                 throw new AssertionError(e);
             }
         });
-        owners.awaitWatchers(2);
+        owners.awaitWaiting(2);
         owners.now(n2);
         assertThat(recipient.get(10, TimeUnit.SECONDS)).isInstanceOf(RecipientAnswer.Accepted.class);
         assertThat(answer.get(10, TimeUnit.SECONDS).code()).isEqualTo(250);
@@ -281,10 +285,10 @@ class RemoteReceptionTest {
         RemoteReception reception = reception(PATIENT);
         AtomicBoolean left = new AtomicBoolean();
         CompletableFuture<Answer> first = async(() -> finish(reception, "d1", left::get));
-        owners.awaitWatchers(1);
+        owners.awaitWaiting(1);
         left.set(true);
         CompletableFuture<Answer> repeat = async(() -> finish(reception, "d2", () -> false));
-        owners.awaitWatchers(1);
+        owners.awaitWaiting(2);
         owners.now(n2);
         assertThat(repeat.get(10, TimeUnit.SECONDS).code()).isEqualTo(250);
         assertThat(first.get(10, TimeUnit.SECONDS)).isEqualTo(Answer.TRY_LATER);
