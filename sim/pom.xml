@@ -7,5 +7,10 @@
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <!-- Only for the order of the build: from there on it is one chain, which leaves a core for the simulation. -->
+    <dependency>
+      <groupId>org.posthouse</groupId><artifactId>agent</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 </project>

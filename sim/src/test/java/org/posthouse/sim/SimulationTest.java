@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,48 +67,53 @@ class SimulationTest {
     }
 
     /// In so many seeds at most, of those that play with what the mistake is about; the first that tells ends it.
+    /// The last column is tried first, to save the search; when it tells no more, the test prints one that does.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        OPENS_UNPERMITTED         | OPENED_BY_PERMISSION           | ANY     | 48
-        OPENS_WITHOUT_LEADING     | NO_STALE_READ                  | ANY     | 240
-        KEEPS_HEARTBEAT_AGES      | NOBODY_ACCUSED_FALSELY         | ANY     | 120
-        READS_WITHOUT_ASKING      | NO_STALE_READ                  | ANY     | 240
-        EPOCH_IGNORED             | NO_WRITE_BY_A_DEPOSED_OWNER    | ANY     | 96
-        ACKNOWLEDGES_UNCOMMITTED  | NO_ACKNOWLEDGED_WRITE_LOST     | ANY     | 24
-        ANSWERS_BEFORE_FORCED     | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 24
-        COUNTS_ITSELF_UNFORCED    | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 48
-        TELLS_UNCOMMITTED_MEMBERS | SURVIVES_AS_SAID               | ANY     | 240
-        HEIR_WITHOUT_ROOM         | HEIR_HAS_ROOM                  | ANY     | 24
-        FAILS_BACK_UNASKED        | NOTHING_GOES_BACK_UNASKED      | ANY     | 24
-        WITHDRAWS_ONE_VOTE        | ODD_VOTES                      | ANY     | 24
-        OVERLOOKS_OPENS           | REPLAY                         | ANY     | 24
-        DECIDES_BY_CHANCE         | REPLAY                         | ANY     | 96
-        APPLIES_STALE_CHANGES     | SAME_IMAGE_AT_THE_SAME_VERSION | ANY     | 240
-        WITNESS_PURGES_EARLY      | WITNESS_KEEPS_WHAT_IS_NEEDED   | WITNESS | 30
-        WITNESS_GIVES_SNAPSHOT    | LOGS_AGREE                     | WITNESS | 140
-        EMPTIED_VOTE_COSTS_REPLICA | ONLINE_WHEN_ALLOWED         | THREE   | 100
-        HOLDER_IGNORES_SUSPENSION | ONE_HOLDER_AT_A_TIME           | SHARED  | 70
-        ANSWERS_WITHOUT_HOLDING   | SEALED_AWAY_ANSWERS_NOTHING    | SHARED  | 70
-        TAKER_TRUSTS_ITS_LOCK     | ONE_HOLDER_AT_A_TIME           | SHARED  | 140
+        OPENS_UNPERMITTED         | OPENED_BY_PERMISSION           | ANY     | 48  | 24
+        OPENS_WITHOUT_LEADING     | NO_STALE_READ                  | ANY     | 240 | 128
+        KEEPS_HEARTBEAT_AGES      | NOBODY_ACCUSED_FALSELY         | ANY     | 120 | 33
+        READS_WITHOUT_ASKING      | NO_STALE_READ                  | ANY     | 240 | 169
+        EPOCH_IGNORED             | NO_WRITE_BY_A_DEPOSED_OWNER    | ANY     | 96  | 25
+        ACKNOWLEDGES_UNCOMMITTED  | NO_ACKNOWLEDGED_WRITE_LOST     | ANY     | 24  | 12
+        ANSWERS_BEFORE_FORCED     | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 24  | 12
+        COUNTS_ITSELF_UNFORCED    | COMMITTED_IS_ON_A_MAJORITY     | ANY     | 48  | 14
+        TELLS_UNCOMMITTED_MEMBERS | SURVIVES_AS_SAID               | ANY     | 240 | 178
+        HEIR_WITHOUT_ROOM         | HEIR_HAS_ROOM                  | ANY     | 24  | 6
+        FAILS_BACK_UNASKED        | NOTHING_GOES_BACK_UNASKED      | ANY     | 24  | 6
+        WITHDRAWS_ONE_VOTE        | ODD_VOTES                      | ANY     | 24  | 12
+        OVERLOOKS_OPENS           | REPLAY                         | ANY     | 24  | 12
+        DECIDES_BY_CHANCE         | REPLAY                         | ANY     | 96  | 36
+        APPLIES_STALE_CHANGES     | SAME_IMAGE_AT_THE_SAME_VERSION | ANY     | 240 | 64
+        WITNESS_PURGES_EARLY      | WITNESS_KEEPS_WHAT_IS_NEEDED   | WITNESS | 30  | 22
+        WITNESS_GIVES_SNAPSHOT    | LOGS_AGREE                     | WITNESS | 140 | 246
+        EMPTIED_VOTE_COSTS_REPLICA | ONLINE_WHEN_ALLOWED         | THREE   | 100 | 44
+        HOLDER_IGNORES_SUSPENSION | ONE_HOLDER_AT_A_TIME           | SHARED  | 70  | 66
+        ANSWERS_WITHOUT_HOLDING   | SEALED_AWAY_ANSWERS_NOTHING    | SHARED  | 70  | 89
+        TAKER_TRUSTS_ITS_LOCK     | ONE_HOLDER_AT_A_TIME           | SHARED  | 140 | 213
         """)
-    void everyMistakeMadeOnPurposeIsNoticed(Mistake mistake, Invariant by, With with, int seedsMax) {
-        Set<Invariant> said = new ConcurrentSkipListSet<>();
-        boolean noticed = LongStream.iterate(0, seed -> seed + 1)
+    void everyMistakeMadeOnPurposeIsNoticed(Mistake mistake, Invariant by, With with, int seedsMax, long likely) {
+        List<Long> seeds = LongStream.iterate(0, seed -> seed + 1)
                 .filter(seed -> with.plays(size(seed, with)))
                 .limit(seedsMax)
                 .boxed()
-                .toList()
-                .parallelStream()
-                .anyMatch(seed -> {
-                    Optional<Invariant> broken = Run.play(
-                                    seed, size(seed, with), SeedRuns.MILLIS, EnumSet.of(mistake), new Story(0))
-                            .broken();
-                    broken.ifPresent(said::add);
-                    return broken.equals(Optional.of(by));
-                });
-        assertThat(noticed)
+                .toList();
+        Set<Invariant> said = new ConcurrentSkipListSet<>();
+        Predicate<Long> tells = seed -> {
+            Optional<Invariant> broken = Run.play(
+                            seed, size(seed, with), SeedRuns.MILLIS, EnumSet.of(mistake), new Story(0))
+                    .broken();
+            broken.ifPresent(said::add);
+            return broken.equals(Optional.of(by));
+        };
+        if (seeds.contains(likely) && tells.test(likely)) {
+            return;
+        }
+        Optional<Long> telling = seeds.parallelStream().filter(tells).findAny();
+        assertThat(telling)
                 .as("%s breaks %s in %d seeds; what it broke: %s", mistake, by, seedsMax, said)
-                .isTrue();
+                .isPresent();
+        System.out.printf("%s is noticed by seed %d now%n", mistake, telling.orElseThrow());
     }
 
     private static World.Size size(long seed, With with) {
