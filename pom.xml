@@ -100,6 +100,8 @@
     <test.heap>-Xmx1g</test.heap>
     <!-- The first compiler alone halves the CPU time of tests. Those that compute get the second, and it inlines less. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- For the nodes that tests start. They live for a minute: warming up would cost more than it saves. -->
+    <test.nodes>-XX:TieredStopAtLevel=1 -Dposthouse.warm-up.after=3600</test.nodes>
     <test.optimising>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=6</test.optimising>
   </properties>
 
@@ -250,6 +252,7 @@
             <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
               <disable>true</disable>
             </statelessTestsetInfoReporter>
+            <environmentVariables><POSTHOUSE_NODE_JAVA_OPTS>${test.nodes}</POSTHOUSE_NODE_JAVA_OPTS></environmentVariables>
             <systemPropertyVariables>
               <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
               <posthouse.root>${maven.multiModuleProjectDirectory}</posthouse.root>

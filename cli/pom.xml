@@ -58,6 +58,7 @@
               <target>
                 <exec executable="${maven.multiModuleProjectDirectory}/posthouse" failonerror="true">
                   <env key="POSTHOUSE_NO_BUILD" value="rehearse"/>
+                  <env key="JAVA_TOOL_OPTIONS" value="${test.compiler}"/>
                   <arg value="--version"/>
                 </exec>
               </target>

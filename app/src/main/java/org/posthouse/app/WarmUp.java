@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class WarmUp {
     private static final String NAME = "warm-up"; // of the folder and whatever else needs a name
     private static final String USER = NAME + "@example.org";
-    private static final long AFTER_SECONDS = 15;
+    private static final long AFTER_SECONDS = Long.getLong("posthouse.warm-up.after", 15);
     private static final long APART_SECONDS = 3;
     private static final int TIMES = 4;
     private static final int SESSIONS = 50;

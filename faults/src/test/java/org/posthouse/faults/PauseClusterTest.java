@@ -27,8 +27,7 @@ class PauseClusterTest {
     void aPauseOfASingleNodeCutsNoSession() throws IOException {
         Optional<String> missing = RunningSample.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        var layout =
-                new RunningSample.Layout(1, 1, 0, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+        var layout = new RunningSample.Layout(1, 1, 0, 1, Map.of());
         try (RunningSample cluster = RunningSample.start(folder.resolve("one"), layout)) {
             InetSocketAddress imap = cluster.imap(1);
             String epoch = epoch(cluster);
