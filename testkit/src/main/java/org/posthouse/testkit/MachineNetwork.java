@@ -82,8 +82,10 @@ final class MachineNetwork {
         return bridge.name() + machine;
     }
 
-    /// Takes the namespaces and the bridge away.
+    /// Takes the namespaces and the bridge away. The ports first: with their namespaces they would go only some time
+    /// later, when the next network may want their names.
     void remove() {
+        machines.forEach(machine -> quietly("link", "delete", port(machine)));
         machines.forEach(machine -> quietly("netns", "delete", namespace(machine)));
         quietly("link", "delete", bridge.name());
     }
