@@ -124,6 +124,7 @@ public final class Listener implements AutoCloseable {
     private final Plan plan;
     private final Service service;
     private final ServerSocket server;
+    private final Thread acceptor;
     private final Watchdog watchdog;
     private final ConnectionLimits limits;
     private final AtomicInteger holding = new AtomicInteger();
@@ -136,6 +137,7 @@ public final class Listener implements AutoCloseable {
         this.plan = plan;
         this.service = service;
         this.server = server;
+        this.acceptor = Thread.ofVirtual().name("accept " + plan.name()).unstarted(this::accept);
         this.watchdog = new Watchdog(plan.name(), plan.limits().writeDeadline());
         this.limits = new ConnectionLimits(
                 plan.limits().connectionsMax(),
@@ -160,7 +162,7 @@ public final class Listener implements AutoCloseable {
                     "cannot listen on " + plan.address() + " for " + plan.name() + ": " + e.getMessage(), e);
         }
         Listener listener = new Listener(plan, service, server);
-        Thread.ofVirtual().name("accept " + plan.name()).start(listener::accept);
+        listener.acceptor.start();
         return listener;
     }
 
@@ -215,8 +217,12 @@ public final class Listener implements AutoCloseable {
         closing = true;
         try {
             server.close();
+            // The port is free only when that thread has left `accept`.
+            var _ = acceptor.join(CLOSE_DEADLINE);
         } catch (IOException e) {
             LOG.warn("{}: closing the port {} failed: {}", plan.name(), plan.address(), e.toString());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 
