@@ -143,10 +143,11 @@ final class HeldAddresses implements AutoCloseable {
     /// Says to the guard that this process lives, and notices when it did not.
     private void beat() {
         while (!isClosed()) {
-            if (millisSinceBeat() > AddressPlanner.SELF_MILLIS) {
-                paused(millisSinceBeat());
+            long now = millis.getAsLong(); // once: a pause between two looks would go unnoticed
+            if (now - beat > AddressPlanner.SELF_MILLIS) {
+                paused(now - beat);
             } else {
-                beat = millis.getAsLong();
+                beat = now;
             }
             guard.alive();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BEAT_MILLIS));
