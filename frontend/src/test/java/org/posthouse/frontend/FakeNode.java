@@ -88,6 +88,10 @@ final class FakeNode implements AutoCloseable {
         address = server.address();
     }
 
+    boolean linked() {
+        return !server.links().isEmpty();
+    }
+
     /// Dies.
     void stop() {
         server.close();

@@ -164,6 +164,7 @@ class FrontEndTest {
         // It tries again and again, and its routes count for nothing.
         n1.tell("vs1 1-12 n1");
         assertServedBy(loggedIn(), "n1");
+        Wait.until("n2 to have read all that was sent", () -> !n2.linked());
         n1.heartbeats.clear();
         n2.heartbeats.clear();
         assertThat(n1.heartbeats.poll(60, TimeUnit.SECONDS)).isNotNull();

@@ -92,9 +92,8 @@ class PatienceTest {
             assertThat(other.line()).startsWith("a1 OK");
             other.answer("a2 SELECT INBOX");
             deaf.answer("b1 SELECT INBOX");
-            for (int i = 0; i < 20; i++) {
-                deaf.say("b2 FETCH 1 BODY.PEEK[]");
-            }
+            // In one write: it may be cut before a second.
+            deaf.say("b2 FETCH 1 BODY.PEEK[]\r\n".repeat(20).getBytes(ISO_8859_1));
             meanwhile.happens(other);
         }
     }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.Wait;
 
 /// Certificates that have not expired and are good for nothing any more.
 @Timeout(180)
@@ -83,7 +84,7 @@ class RevocationTest {
         // TLS remembers sessions, and does not look at certificates again then.
         assertThatThrownBy(this::connect).hasMessage("node:n1 refuses the link: " + WHY);
         assertThat(pair.links.link("node:n1")).isEmpty();
-        assertThat(pair.server.links()).isEmpty();
+        Wait.until("the node to have no link", () -> pair.server.links().isEmpty());
 
         pair.node.revocation().refuse(Map.of());
         assertThat(pair.links.await("node:n1", LinkPair.SOON).up()).isTrue();

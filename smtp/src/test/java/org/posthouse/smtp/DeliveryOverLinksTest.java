@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -55,6 +56,8 @@ import org.posthouse.testkit.Wait;
 class DeliveryOverLinksTest {
     private static final String USER = "ann@example.org";
     private static final StoreMemory MEMORY = new StoreMemory();
+
+    private volatile CompletableFuture<Void> mayHandOver = CompletableFuture.completedFuture(null);
 
     @TempDir
     Path folder;
@@ -130,7 +133,7 @@ class DeliveryOverLinksTest {
     }
 
     /// The node `n1` owns everything whenever the link to it stands.
-    private static final class LinkOwners implements Owners {
+    private final class LinkOwners implements Owners {
         private final Links links;
         private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
@@ -151,6 +154,7 @@ class DeliveryOverLinksTest {
 
         @Override
         public Optional<Link> owner(String virtualServer) {
+            mayHandOver.join();
             return links.link("node:n1");
         }
 
@@ -251,9 +255,11 @@ class DeliveryOverLinksTest {
         client.raw("MAIL FROM:<out@client.example>\r\nRCPT TO:<" + USER + ">\r\nDATA\r\n");
         client.expect("250").expect("250").expect("354");
         String text = "Subject: hung up\r\n\r\n" + "y".repeat(500) + "\r\n";
+        mayHandOver = new CompletableFuture<>(); // or the answer might be there before it has gone
         client.raw(text + ".\r\n");
         client.socket().setSoLinger(true, 0); // gone without a word, as a machine that loses power
         client.close();
+        mayHandOver.complete(null);
         Wait.until(
                 "its message, and the end of its connection",
                 () -> frontEnd.listener().connections() == 0 && !inbox().isEmpty());
