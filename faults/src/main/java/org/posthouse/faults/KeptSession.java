@@ -268,9 +268,13 @@ final class KeptSession implements AutoCloseable {
         return failure;
     }
 
-    /// Ends its work, checks what there is in the end.
-    void finish(Duration limit) throws IOException {
+    /// Has it end its work, and check what there is in the end.
+    void stop() {
         stop.countDown();
+    }
+
+    /// Waits for that.
+    void awaitEnd(Duration limit) throws IOException {
         try {
             if (!thread.join(limit)) {
                 failure = name + " did not end";

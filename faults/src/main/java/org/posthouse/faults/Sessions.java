@@ -194,8 +194,9 @@ final class Sessions extends Campaign {
     }
 
     private void finish() throws IOException {
+        kept.forEach(KeptSession::stop);
         for (KeptSession session : kept) {
-            session.finish(END_LIMIT);
+            session.awaitEnd(END_LIMIT);
         }
         List<String> failures = failures();
         failures.forEach(report()::failed);
