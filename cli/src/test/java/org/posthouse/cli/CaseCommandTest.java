@@ -61,7 +61,8 @@ class CaseCommandTest {
 
     @Test
     void aCaseIsIsolatedAndItsBundleHoldsNoSecretAndNoMail() throws Exception {
-        int port = FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 563, 587, 800, 801, 993));
+        int port = FreePorts.base(
+                List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
         Path dir = folder.resolve("data");
         ClusterFolder cluster = ClusterFolder.create(
                 dir, new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));

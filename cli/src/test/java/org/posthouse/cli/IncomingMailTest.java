@@ -52,8 +52,8 @@ class IncomingMailTest {
 
     @Test
     void bothDoorsFollowThePolicy(@TempDir Path folder) throws Exception {
-        int port =
-                FreePorts.base(List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+        int port = FreePorts.base(
+                List.of("127.0.0.1", "127.0.0.11"), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
         ClusterFolder cluster = ClusterFolder.create(
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
         try (ScriptedNames names =

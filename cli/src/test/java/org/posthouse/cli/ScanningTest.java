@@ -68,7 +68,7 @@ class ScanningTest {
 
     @Test
     void everyWayInIsScanned() throws Exception {
-        port = FreePorts.base(List.of(FRONT_END, OWNER), List.of(25, 119, 143, 465, 563, 587, 800, 801, 993));
+        port = FreePorts.base(List.of(FRONT_END, OWNER), List.of(25, 119, 143, 443, 465, 563, 587, 800, 801, 993));
         ClusterFolder cluster = ClusterFolder.create(
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
         try (NodeAgent _ = NodeProcess.start(cluster.node("n1"), RemoteCommands::new);

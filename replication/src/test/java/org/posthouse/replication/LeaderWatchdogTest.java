@@ -91,6 +91,7 @@ class LeaderWatchdogTest {
             var hanging = leader.member.propose("block".getBytes(StandardCharsets.UTF_8));
             assertThat(calls.poll(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS)).startsWith("gray vs1");
             assertThat(calls.poll(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS)).startsWith("halt vs1");
+            Wait.until("the entry's answer", hanging::isDone);
             assertThat(hanging).isCompletedExceptionally();
             leader.ledger.unblock.countDown();
         }

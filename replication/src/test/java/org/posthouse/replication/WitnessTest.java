@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -68,6 +70,11 @@ class WitnessTest {
                     .sorted()
                     .distinct()
                     .toList();
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof NoSuchFileException) {
+                return written(); // Ratis has renamed a file meanwhile
+            }
+            throw e;
         }
     }
 
@@ -153,6 +160,7 @@ class WitnessTest {
                     .leader()
                     .filter(witness.id()::equals)
                     .isPresent());
+            Wait.until("the heir to apply what it had", () -> heir.ledger.count() >= 100);
             assertThat(heir.ledger.count()).as("it waits").isEqualTo(100);
             assertThat(heir.leads()).isFalse();
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,11 @@ class OutsideProgramTest {
 
     private String printed() throws IOException {
         Path log = folder.resolve("log/vs1-web.log");
-        return Files.exists(log) ? Files.readString(log) : "";
+        try {
+            return Files.readString(log);
+        } catch (NoSuchFileException _) {
+            return ""; // not begun yet, or just being begun anew
+        }
     }
 
     private void await(String what, Wait.Condition condition) {
@@ -187,8 +192,9 @@ class OutsideProgramTest {
 
     @Test
     void itEndsWhenItsGuardIsKilled() throws Exception {
-        ResourceType.Resource web = open("exec sleep 1000");
+        ResourceType.Resource web = open("echo running; exec sleep 1000");
         web.online();
+        await("its first word", () -> printed().contains("running"));
         ProcessHandle process = process();
         process.parent().orElseThrow().destroyForcibly();
         await("its end, by the kernel", () -> !alive(process.pid()));
@@ -199,6 +205,8 @@ class OutsideProgramTest {
         Files.createDirectories(folder.resolve("run"));
         Path note = folder.resolve("run/vs1-web.program");
         Process left = new ProcessBuilder("setsid", "sleep", "1000").start();
+        await("a process group of its own", () -> Files.readString(Path.of("/proc/" + left.pid() + "/stat"))
+                .contains("(sleep)"));
         String stat = Files.readString(Path.of("/proc/" + left.pid() + "/stat"));
         String start = stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19];
         Files.writeString(note, left.pid() + " " + (Long.parseLong(start) + 1));
