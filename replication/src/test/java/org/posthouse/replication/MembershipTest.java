@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.replication.ReplicationException.Kind;
@@ -21,6 +22,7 @@ import org.posthouse.replication.TestCluster.Node;
 import org.posthouse.testkit.Wait;
 
 /// Members come, are filled, get a vote, lose it, and go; leadership is handed over.
+@Order(2)
 class MembershipTest {
     @TempDir
     Path folder;

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.replication.TestCluster.Node;
 import org.posthouse.testkit.Wait;
 
 /// Two replicas and a witness, which votes and keeps a log.
+@Order(1)
 class WitnessTest {
     /// Small log files, and little that a snapshot needs before it is due by itself: never, in these tests.
     private static final RaftLimits SMALL = TestCluster.CALM.withSnapshots(
