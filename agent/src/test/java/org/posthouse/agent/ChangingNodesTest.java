@@ -16,6 +16,8 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Replica;
@@ -24,6 +26,7 @@ import org.posthouse.link.PeerIdentity;
 
 /// Nodes join a cluster of real agents, are lost for long, and leave.
 @Timeout(600)
+@Execution(ExecutionMode.CONCURRENT)
 class ChangingNodesTest {
     /// A steady stream of mail that leaves the processor to the others.
     private static final long BETWEEN_MESSAGES_MILLIS = 20;
