@@ -16,10 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.posthouse.testkit.ImapClient;
-import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
@@ -119,17 +117,6 @@ class CampaignsClusterTest {
     @Order(9)
     void aJmapClientKeepsItsCopyInStep() throws IOException {
         CAMPAIGNS.holds("jmap", "--rounds", "1", "--messages", "200", "--changes", "10");
-    }
-
-    /// On machines of its own, of which one node will do. It fills the time in which the browsers would wait for the
-    /// other tests' machines to be gone.
-    @Test
-    @Order(9)
-    @ResourceLock(value = ShortForm.INTERFACES, mode = ResourceAccessMode.READ)
-    void anAddressOfTheFrontEndsAnswersElsewhereWhenItsHolderIsLost() throws IOException {
-        Optional<String> missing = MachineCluster.missing();
-        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        ShortForm.alone("public-address --nodes 1 --rounds 1 --ways KILL,FREEZE,DRAIN".split(" "));
     }
 
     /// After those that read all mailboxes, since its mail is in no ledger.

@@ -59,4 +59,13 @@ class MachinesClusterTest {
             MovingAddress.answersAtEachOwner((MachineCluster) THREE.cluster());
         }
     }
+
+    /// One node will do: the cluster is only to say who holds the address.
+    @Test
+    @Order(3)
+    void anAddressOfTheFrontEndsAnswersElsewhereWhenItsHolderIsLost() throws IOException {
+        Optional<String> missing = MachineCluster.missing();
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        ShortForm.alone("public-address --nodes 1 --rounds 1 --ways KILL".split(" "));
+    }
 }

@@ -30,6 +30,8 @@ class MoreCampaignsClusterTest {
                 "witness --rate 30",
                 "kept-clients --rounds 3 --messages 100",
                 "majority",
+                "public-address --nodes 1 --rounds 1 --ways FREEZE,DRAIN",
+                "pacemaker --ways FREEZE --rate 10",
                 "acme",
                 "move-in --users 4 --messages 4000",
                 "scanning --messages 500 --rate 40 --seconds 6",

@@ -19,6 +19,6 @@ class PacemakerClusterTest {
     void underPacemakerNothingIsLostAndNothingServesTwice() throws IOException {
         Optional<String> missing = PacemakerCluster.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        ShortForm.alone("pacemaker", "--ways", "FREEZE,NODE", "--rate", "10");
+        ShortForm.alone("pacemaker", "--ways", "NODE", "--rate", "10");
     }
 }
