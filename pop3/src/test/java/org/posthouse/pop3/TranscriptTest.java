@@ -140,8 +140,10 @@ class TranscriptTest {
         server.policy = new Pop3Policy(60, Pop3Policy.NEVER, false);
         String user = server.user(ONE);
         play(login(user) + "> QUIT|+OK*");
+        String refused = "> USER " + user + "|+OK*|> PASS se cret|-ERR [LOGIN-DELAY]*";
+        play(refused); // waits for the first session's end: after a jump of the clock it would pass for broken off
         server.now = server.now.plusSeconds(59);
-        play("> USER " + user + "|+OK*|> PASS se cret|-ERR [LOGIN-DELAY]*");
+        play(refused);
         server.now = server.now.plusSeconds(1);
         play(login(user));
     }
