@@ -29,6 +29,7 @@ class HeldAddressesTest {
     private final BlockingQueue<String> done = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> announced = new LinkedBlockingQueue<>();
     private final AtomicLong now = new AtomicLong();
+    private final AtomicLong pauseAfterLook = new AtomicLong();
     private HeldAddresses addresses;
 
     private final class Noted implements HeldAddresses.Clients {
@@ -46,7 +47,11 @@ class HeldAddressesTest {
     @BeforeEach
     void start() throws IOException {
         // The guard's own `ip` finds nothing: `lo` never gets these addresses.
-        addresses = new HeldAddresses("f1", new Noted(), this::run, new AddressGuard(60_000), now::get);
+        addresses = new HeldAddresses("f1", new Noted(), this::run, new AddressGuard(60_000), this::look);
+    }
+
+    private long look() {
+        return now.getAndAdd(pauseAfterLook.getAndSet(0));
     }
 
     @AfterEach
@@ -114,6 +119,15 @@ class HeldAddressesTest {
         tell("6 " + A + "f1,proven");
         expect("arrive 192.0.2.7");
         now.addAndGet(AddressPlanner.SELF_MILLIS + 1);
+        expect("del 192.0.2.7/24", "ask 192.0.2.7", "arrive 192.0.2.7");
+    }
+
+    @Test
+    void aPauseRightAfterALookAtTheClockIsNoticedToo() throws InterruptedException {
+        tell("5 " + A + "f2,proven");
+        tell("6 " + A + "f1,proven");
+        expect("arrive 192.0.2.7");
+        pauseAfterLook.set(AddressPlanner.SELF_MILLIS + 1);
         expect("del 192.0.2.7/24", "ask 192.0.2.7", "arrive 192.0.2.7");
     }
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.TrustingAnybody;
 import org.posthouse.testkit.Wait;
 
@@ -46,9 +47,13 @@ class ListenerTest {
     }
 
     private static Listener.Plan plan(Listener.Limits limits, ServiceGate gate) {
+        return plan(0, limits, gate);
+    }
+
+    private static Listener.Plan plan(int port, Listener.Limits limits, ServiceGate gate) {
         return new Listener.Plan(
                 "test",
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 limits,
                 Optional.empty(),
                 false,
@@ -103,6 +108,17 @@ class ListenerTest {
 
     private static void say(Socket socket, String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(US_ASCII));
+    }
+
+    @Test
+    void itsPortIsFreeAsSoonAsItHasClosed() throws IOException {
+        Listener.Plan plan = plan(FreePorts.one(), Listener.Limits.DEFAULT, ServiceGate.alwaysOpen());
+        for (int i = 0; i < 100; i++) {
+            try (Listener listener = Listener.open(plan, ListenerTest::echo);
+                    Socket client = connect(listener)) {
+                assertThat(reader(client).readLine()).isEqualTo("hello");
+            }
+        }
     }
 
     @Test
