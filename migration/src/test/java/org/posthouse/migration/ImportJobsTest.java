@@ -155,8 +155,9 @@ class ImportJobsTest implements ImportNode {
     void theNextOwnerFinishesACutOverAndNoOtherRepeatsIt() throws IOException {
         point(RemoteServer.at(old.url()), Optional.of(seal("secret")));
         AtomicBoolean lost = new AtomicBoolean();
-        old.script = (_, usual) -> {
-            if (stage() == Stage.MOVING_IN && !lost.getAndSet(true)) {
+        old.script = (command, usual) -> {
+            // Nobody waits for the answer to LOGOUT: that of an earlier pass may come late.
+            if (!command.equals("LOGOUT") && stage() == Stage.MOVING_IN && !lost.getAndSet(true)) {
                 old.folder("INBOX").put(2, "last");
                 store.proposeOpen(99).join();
             }

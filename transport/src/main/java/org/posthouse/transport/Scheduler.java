@@ -230,10 +230,12 @@ final class Scheduler implements AutoCloseable {
     }
 
     private void age(Queued message) {
+        // Asked first: a clock that jumps between the two looks would tell of a delay that is over.
+        boolean delayed = older(message, settings.delayAfter());
         try {
             if (older(message, settings.giveUpAfter())) {
                 message.onward().forEach(each -> giveUp(key(message, each)));
-            } else if (older(message, settings.delayAfter())) {
+            } else if (delayed) {
                 tellDelay(message);
             }
         } catch (StoreException e) {

@@ -148,7 +148,9 @@ class LeavingTest extends TransportFixture {
                 .contains("Action: delayed\r\nStatus: 4.3.0\r\n")
                 .contains("Will-Retry-Until: ");
         now = now.plus(Duration.ofDays(4));
-        Wait.until("an empty queue", this::queueEmpty);
+        Wait.until(
+                "an empty queue, and word of it",
+                () -> queueEmpty() && inbox(vs1, ANN).size() > 1);
         assertThat(inbox(vs1, ANN)).hasSize(2);
         assertThat(inbox(vs1, ANN).getLast())
                 .contains("Subject: Not delivered")
