@@ -115,19 +115,19 @@ class HeldAddressesTest {
 
     @Test
     void oneThatWasPausedAsksWhoHasItNow() throws InterruptedException {
-        tell("5 " + A + "f2,proven");
-        tell("6 " + A + "f1,proven");
-        expect("arrive 192.0.2.7");
-        now.addAndGet(AddressPlanner.SELF_MILLIS + 1);
-        expect("del 192.0.2.7/24", "ask 192.0.2.7", "arrive 192.0.2.7");
+        asksAgainAfterAPauseOf(now);
     }
 
     @Test
     void aPauseRightAfterALookAtTheClockIsNoticedToo() throws InterruptedException {
+        asksAgainAfterAPauseOf(pauseAfterLook);
+    }
+
+    private void asksAgainAfterAPauseOf(AtomicLong millis) throws InterruptedException {
         tell("5 " + A + "f2,proven");
         tell("6 " + A + "f1,proven");
         expect("arrive 192.0.2.7");
-        pauseAfterLook.set(AddressPlanner.SELF_MILLIS + 1);
+        millis.addAndGet(AddressPlanner.SELF_MILLIS + 1);
         expect("del 192.0.2.7/24", "ask 192.0.2.7", "arrive 192.0.2.7");
     }
 
