@@ -38,14 +38,19 @@ final class IndexPace {
         if (worked < WORK_NANOS) {
             return;
         }
-        int rests = !busy ? 1 : Processors.busy() ? RESTS_WHILE_BUSY * Processors.SLOWER : RESTS_WHILE_BUSY;
-        long rest = Math.min(REST_NANOS_MAX, worked * rests);
-        busy = false;
+        long rest = restAfter(worked, Processors::busy);
         long end = System.nanoTime() + rest;
         for (long left = rest; left > 0 && !stopping.getAsBoolean(); left = end - System.nanoTime()) {
             LockSupport.parkNanos(this, left);
         }
         begin();
+    }
+
+    /// The length of the rest that begins now. What was done meanwhile counts for this one only.
+    long restAfter(long workedNanos, BooleanSupplier processorsBusy) {
+        int rests = busy ? RESTS_WHILE_BUSY * (processorsBusy.getAsBoolean() ? Processors.SLOWER : 1) : 1;
+        busy = false;
+        return Math.min(REST_NANOS_MAX, workedNanos * rests);
     }
 
     /// Whether no more work is wanted.

@@ -82,6 +82,20 @@ class LinkTest {
         }
     }
 
+    /// Its writer has the sending in hand: if it waited for room, nobody would make any.
+    @Test
+    void aStreamsFirstFramePassesAFullLink() throws IOException {
+        int sendQueueBytes = 1; // the opening alone fills it
+        pair.close();
+        pair = new LinkPair(
+                folder.resolve("full"), new LinkSettings(SOON, SOON, 256 << 10, sendQueueBytes, 256 << 10, 1, 1, true));
+        serveStreams("echo", LinkTest::echo);
+        byte[] sent = random(Link.AT_ONCE_BYTES);
+        try (LinkStream stream = pair.link().open(LinkPair.opening("echo"), sent)) {
+            assertThat(stream.input().readAllBytes()).isEqualTo(sent);
+        }
+    }
+
     @FunctionalInterface
     private interface Answerer {
         byte[] answer(Link from, Opening head, byte[] request) throws IOException;

@@ -1,0 +1,37 @@
+package org.posthouse.fulltext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/// How long the making of the index rests after some work.
+class IndexPaceTest {
+    private final IndexPace pace = new IndexPace(() -> false);
+
+    private long restMillis(long workedMillis, boolean processorsBusy) {
+        long rest = pace.restAfter(Duration.ofMillis(workedMillis).toNanos(), () -> processorsBusy);
+        return Duration.ofNanos(rest).toMillis();
+    }
+
+    @Test
+    void withoutMailItWorksHalfTheTimeEvenOnABusyMachine() {
+        assertThat(restMillis(10, false)).isEqualTo(10);
+        assertThat(restMillis(10, true)).isEqualTo(10);
+    }
+
+    @Test
+    void mailLengthensOneRestAndTenfoldOnABusyMachine() {
+        pace.busy();
+        assertThat(restMillis(10, false)).isEqualTo(90);
+        pace.busy();
+        assertThat(restMillis(10, true)).isEqualTo(900);
+        assertThat(restMillis(10, true)).as("no mail since").isEqualTo(10);
+    }
+
+    @Test
+    void noRestIsLongerThanASecond() {
+        pace.busy();
+        assertThat(restMillis(500, true)).isEqualTo(1_000);
+    }
+}
