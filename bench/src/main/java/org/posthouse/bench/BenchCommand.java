@@ -44,13 +44,14 @@ import picocli.CommandLine.Spec;
                 + " answered and IMAP shows the message.")
 public final class BenchCommand implements Callable<Integer> {
     /// A sample cluster compiles without optimisation, to start fast; a node on a machine of its own does not.
-    static final String OPTIMISED = "-XX:TieredStopAtLevel=4";
+    static final String OPTIMISED = "-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
     /// For work in bulk also the heap that a node has on a machine of 8 GB.
     static final String FULL_SIZE = OPTIMISED + " -Xms128m -Xmx2g";
 
-    /// For several processes under load for minutes: a heap that is not collected all the time.
-    static final String REAL_MACHINE = OPTIMISED + " -Xms1g -Xmx1g -Xmn256m";
+    /// For several processes under load for minutes: a heap that is not collected all the time, in large pages as the
+    /// launcher asks for them.
+    static final String REAL_MACHINE = OPTIMISED + " -Xms1g -Xmx1g -Xmn256m -XX:+UseTransparentHugePages";
 
     private static final int WARM_UP_CONNECTIONS = 32;
 

@@ -37,6 +37,9 @@ final class SampleProcesses {
             // As the launcher has it for a front end of a real cluster.
             "-Djdk.pollerMode=1");
 
+    /// The optimising compiler must not go by the rehearsal's profile (docs/design/runtime.md).
+    private static final List<String> OWN_PROFILE = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
+
     private SampleProcesses() {}
 
     /// Starts a node or front end; makes a lost node's folder anew.
@@ -58,6 +61,8 @@ final class SampleProcesses {
             options.add("-XX:TieredStopAtLevel=1");
             // Else 48 MB, of which each 7 newly compiled, as in a first failover, are followed by a collection.
             options.add("-XX:ReservedCodeCacheSize=240m");
+        } else {
+            options.addAll(OWN_PROFILE);
         }
         options.add("-Dposthouse.log=" + log.resolve(name + ".log"));
         Path root = Path.of(System.getProperty("posthouse.root", "."));

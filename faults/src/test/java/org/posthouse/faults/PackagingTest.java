@@ -51,6 +51,16 @@ class PackagingTest {
                 .isEqualTo(1_000_000_000_000L);
     }
 
+    /// A rehearsal with the quick compiler alone, as that of `mvn verify`, would keep all hot code from the other one.
+    @Test
+    void whatRunsWithTheOptimisingCompilerLeavesTheRehearsalsProfileAlone() throws Exception {
+        for (String command : List.of("node run", "server run", "front-end run", "user import")) {
+            assertThat(sh("bundle/posthouse " + command))
+                    .doesNotContain("TieredStopAtLevel")
+                    .contains("-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
+        }
+    }
+
     @Test
     void removalTakesWhatWasInstalled() throws Exception {
         sh("bundle/posthouse install --prefix=/opt/mail/ --destdir tree");
