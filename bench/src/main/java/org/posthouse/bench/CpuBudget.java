@@ -23,10 +23,10 @@ final class CpuBudget {
     enum Stage {
         FRONT_END("front ends: client, checks, link", "(?!)"),
         LINKS("owner: links", "^link-"),
-        SESSION("owner: parsing, proposing, answering", "^ForkJoinPool"),
+        SESSION("owner: parsing, proposing, answering", "^ForkJoinPool|^group-commit"),
         LOG("logs: checksum, write, flush", "SegmentedRaftLogWorker"),
         NETWORK("replication: gRPC, TLS, commit", "^grpc-|EntrySender|LeaderStateImpl|-server-thread|^timer\\d"),
-        APPLY("apply on each replica", "StateMachineUpdater|^rocksdb"),
+        APPLY("apply on each replica", "StateMachineUpdater|^rocksdb|^write-behind"),
         UPKEEP("text index, summaries, scrubbing", "text index|^Lucene|^housekeeping"),
         COLLECTOR("garbage collection", "^G1 |^GC |^VM Thread"),
         COMPILER("compiler", "^C[12] Compiler"),

@@ -3,7 +3,7 @@ package org.posthouse.replication;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Has a leader note in its log how far that is committed, which [LogInspector] and [Recovery] read there. Ratis does
 /// so after each commit, at the price of a second flush for each write. Here a record is followed by a pause, and one
@@ -13,7 +13,7 @@ final class CommitRecords {
 
     private final ScheduledExecutorService timer;
     private final Runnable record;
-    private final AtomicBoolean due = new AtomicBoolean();
+    private final AtomicReference<Object> due = new AtomicReference<>(); // names the timer that will write it
     private volatile long pausedUntil = System.nanoTime();
 
     /// @param record appends one; waits while the log's queue is full
@@ -24,7 +24,7 @@ final class CommitRecords {
 
     /// An entry that is no such record was committed.
     void committed() {
-        if (!due.get() && System.nanoTime() - pausedUntil >= 0) {
+        if (due.get() == null && System.nanoTime() - pausedUntil >= 0) {
             write();
         } else {
             later();
@@ -33,14 +33,29 @@ final class CommitRecords {
 
     /// Has one written within a pause.
     void later() {
-        if (!due.get() && due.compareAndSet(false, true)) {
+        Object mine = new Object();
+        if (due.get() == null && due.compareAndSet(null, mine)) {
             var _ = timer.schedule(
-                    () -> Thread.ofVirtual().name("commit-record").start(() -> {
-                        due.set(false);
-                        write();
-                    }),
+                    () -> {
+                        if (due.get() == mine) {
+                            Thread.ofVirtual().name("commit-record").start(this::writeIfDue);
+                        }
+                    },
                     PAUSE.toNanos(),
                     TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /// Entries are about to be appended. A record that is due soon goes with them, and needs no flush of its own.
+    void beforeBatch() {
+        if (System.nanoTime() - pausedUntil + PAUSE.toNanos() / 2 >= 0) {
+            writeIfDue();
+        }
+    }
+
+    private void writeIfDue() {
+        if (due.getAndSet(null) != null) {
+            write();
         }
     }
 

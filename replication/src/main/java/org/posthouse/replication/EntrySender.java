@@ -33,13 +33,13 @@ import org.apache.ratis.util.Timestamp;
 /// - **The heir first.** The other voters get an entry once the heir has it. They elect only a member whose log is as
 ///   long as theirs, so nobody stands in the heir's way when the leader is lost. An heir that is late (it has moved
 ///   nowhere for a third of the shortest election timeout, or has yet to catch up) is not waited for.
-/// - **The others rest.** While the heir keeps up, no commit waits for them, and they get one message in 20 ms.
+/// - **The others rest.** While the heir keeps up, no commit waits for them, and they get one message in 80 ms.
 /// - **It has Ratis look** after a change of members whose new one is silent.
 /// - **It goes on after a failure.** Ratis starts another one for a member only; one that is being added, and is none
 ///   yet, would be sent nothing any more, and the change of members would never end.
 final class EntrySender extends GrpcLogAppender {
     private static final long GATHER_MILLIS_MAX = 50;
-    private static final long REST_MILLIS = 20;
+    private static final long REST_MILLIS = 80;
     private static final long STAGING_LOOK_MILLIS = 1_000;
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 

@@ -2,6 +2,7 @@ package org.posthouse.replication;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -77,7 +78,7 @@ final class Proposer {
         this.timer = timer;
         this.division = division;
         this.senders = senders;
-        this.batches = new GroupCommit(batch -> senders.together(() -> batch.forEach(this::submit)));
+        this.batches = new GroupCommit(this::submit, RunQueue::crowded, GroupCommit.GATHER_MAX);
         this.records = new CommitRecords(timer, this::record);
     }
 
@@ -130,7 +131,7 @@ final class Proposer {
                     senders.appended();
                 }
             }
-        } catch (IllegalStateException e) {
+        } catch (RuntimeException e) { // a batch may be waiting behind it
             LOG.debug("{}: the log was closed before a commit record", group, e);
         } finally {
             underWay.decrementAndGet();
@@ -163,6 +164,13 @@ final class Proposer {
     /// Proposals that were kept back are tried again soon.
     void resume() {
         held = false;
+    }
+
+    private void submit(List<Proposal> batch) {
+        senders.together(() -> {
+            records.beforeBatch();
+            batch.forEach(this::submit);
+        });
     }
 
     private void submit(Proposal proposal) {
