@@ -18,6 +18,7 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.replication.ReplicatedLog;
 import org.posthouse.replication.ReplicationException;
+import org.posthouse.wire.ShortWaits;
 
 /// The mail store of one virtual server on a node that has a replica of it: reads come from the storage group,
 /// mutations go through the log, and the gate decides whether this node may do either.
@@ -398,7 +399,7 @@ public final class StoreService implements MailStore {
         // Given back when the outcome is there, not when the wait for it ends: what is under way stays bounded.
         var _ = proposed.whenComplete((_, _) -> inFlight.release(kilobytes));
         try {
-            byte[] answer = proposed.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            byte[] answer = ShortWaits.get(proposed, endNanos - System.nanoTime());
             gate.requireWritten();
             return ApplyResult.decode(answer);
         } catch (TimeoutException e) {
