@@ -328,7 +328,10 @@ final class Responses {
     void literal(Stretch stretch) throws IOException {
         beginLiteral(stretch.length());
         if (stretch.length() < STRETCH_BYTES_MIN) {
-            stretch.send(0, this::bytes);
+            int count = (int) stretch.length();
+            room(count);
+            stretch.copy(buffer, length);
+            length += count;
             return;
         }
         if (lineStart > 0) {

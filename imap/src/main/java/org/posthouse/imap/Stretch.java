@@ -2,6 +2,7 @@ package org.posthouse.imap;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 import org.posthouse.mail.TransferDecoder;
 import org.posthouse.mailstore.MailStore;
@@ -28,6 +29,11 @@ sealed interface Stretch {
     ///
     /// @param skip how many to leave out at the beginning
     void send(long skip, Taker taker) throws IOException;
+
+    /// Copies all of them to a place in an array.
+    default void copy(byte[] into, int at) throws IOException {
+        send(0, ByteBuffer.wrap(into, at, (int) length())::put);
+    }
 
     /// Finds out whether they can be read, before anything that goes before them is sent.
     ///
@@ -59,6 +65,14 @@ sealed interface Stretch {
                 }
                 taker.take(chunk, 0, taken);
                 at += taken;
+            }
+        }
+
+        @Override
+        public void copy(byte[] into, int at) throws IOException {
+            int taken = bodies.apply(bodyId).read(from, into, at, (int) length);
+            if (taken < length) {
+                throw new IOException("body " + bodyId + " ends " + (length - taken) + " bytes early");
             }
         }
 

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.ShortWaits;
 
 /// A stream on a [LinkConnection]. Its state is guarded by the link's lock. An idle one is small: queues and
 /// conditions come into being when they are first needed.
@@ -25,16 +25,16 @@ final class ConnectedStream implements LinkStream {
     private static final int DATA_BYTES_MAX = Link.AT_ONCE_BYTES;
 
     /// One stream's share of what the link has queued to send.
-    private static final int PENDING_BYTES_MAX = 128 << 10;
+    static final int PENDING_BYTES_MAX = 128 << 10;
 
     private final LinkConnection link;
     private final int id;
     private final Opening opening;
+    private final ReceiveWindow window;
 
     private ArrayDeque<byte[]> arrived;
     private int arrivedOffset;
     private int arrivedBytes;
-    private int unreportedBytes;
     private boolean remoteFinished;
     private boolean remoteClosed;
     private Condition readable;
@@ -60,6 +60,7 @@ final class ConnectedStream implements LinkStream {
         this.link = link;
         this.id = id;
         this.opening = opening;
+        this.window = new ReceiveWindow(link.settings().windowBytes());
         this.credit = credit;
         this.openingSent = !link.opens(id);
     }
@@ -140,7 +141,7 @@ final class ConnectedStream implements LinkStream {
         if (remoteFinished) {
             throw new IOException("data behind the end of stream " + id);
         }
-        if (arrivedBytes + unreportedBytes + bytes.length > link.settings().windowBytes()) {
+        if (!window.holds(arrivedBytes + bytes.length)) {
             throw new IOException("more data on stream " + id + " than its window allows");
         }
         if (bytes.length == 0) {
@@ -185,6 +186,7 @@ final class ConnectedStream implements LinkStream {
             failure = why;
         }
         gone = true;
+        window.close();
         if (!(lost && remoteFinished)) {
             remoteFinished = false;
             arrived = null;
@@ -294,7 +296,7 @@ final class ConnectedStream implements LinkStream {
                 } else if (left <= 0) {
                     throw new SocketTimeoutException("nothing arrived on the stream in time");
                 } else {
-                    left = readable.awaitNanos(left);
+                    left = ShortWaits.await(link.lock(), readable, left, left == readTimeoutNanos);
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -305,12 +307,9 @@ final class ConnectedStream implements LinkStream {
 
     private void consumed(int bytes) {
         arrivedBytes -= bytes;
-        unreportedBytes += bytes;
-        if (!remoteFinished
-                && failure == null
-                && unreportedBytes >= link.settings().windowBytes() / 2) {
-            link.urgent(Frame.credit(id, unreportedBytes));
-            unreportedBytes = 0;
+        int more = remoteFinished || failure != null ? 0 : window.read(bytes, arrivedBytes == 0);
+        if (more > 0) {
+            link.urgent(Frame.credit(id, more));
         }
     }
 
@@ -356,7 +355,7 @@ final class ConnectedStream implements LinkStream {
     }
 
     private void awaitRoom(long deadline) throws IOException {
-        while (true) {
+        for (boolean first = true; true; first = false) {
             if (failure != null) {
                 throw again(failure);
             }
@@ -367,9 +366,9 @@ final class ConnectedStream implements LinkStream {
                 throw new IOException("the other side closed the stream");
             }
             // With nothing queued but its opening a stream may queue one frame, however much the others have queued.
-            boolean first = pendingBytes == 0 || (!openingSent && pending.size() == 1);
+            boolean empty = pendingBytes == 0 || (!openingSent && pending.size() == 1);
             boolean crowded = pendingBytes >= PENDING_BYTES_MAX
-                    || (!first && link.outbox().full(this));
+                    || (!empty && link.outbox().full(this));
             if (credit > 0 && !crowded) {
                 return;
             }
@@ -382,7 +381,7 @@ final class ConnectedStream implements LinkStream {
                 writable = link.lock().newCondition();
             }
             try {
-                boolean _ = writable.await(left, TimeUnit.NANOSECONDS);
+                long _ = ShortWaits.await(link.lock(), writable, left, first);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted while waiting for a stream");
@@ -478,6 +477,7 @@ final class ConnectedStream implements LinkStream {
             }
             arrived = null;
             arrivedBytes = 0;
+            window.close();
             link.forget(id);
             wakeReaders();
             wakeWriters();

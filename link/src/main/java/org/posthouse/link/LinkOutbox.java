@@ -19,8 +19,8 @@ import org.posthouse.wire.CorkedOutput;
 /// a bulk transfer and a command share the link fairly. All methods want the link's lock held, but where they say that
 /// they want none.
 final class LinkOutbox {
-    /// Room for urgent frames and at least one of the largest frames.
-    private static final int BATCH_BYTES = Frame.PAYLOAD_BYTES_MAX + (16 << 10);
+    /// Room for urgent frames and all that one stream may have queued.
+    private static final int BATCH_BYTES = ConnectedStream.PENDING_BYTES_MAX + (16 << 10);
 
     /// What TLS sends in one piece.
     private static final int RECORD_BYTES = 16 << 10;

@@ -8,7 +8,7 @@ import java.time.Duration;
 /// pause is not taken for the peer's death
 /// @param connectTimeout for the TCP connection, and again for the handshake; long, for a machine on which
 /// everything starts at once has little time for each
-/// @param windowBytes how much a peer may send on one stream before it is read
+/// @param windowBytes how much a peer may send on one stream before it is read, at first ([ReceiveWindow])
 /// @param sendQueueBytes how much all streams of a link together may have queued before writers wait
 /// @param noticeQueueBytes how much of notices may be queued before they are dropped
 /// @param streamsMax streams that a peer may have open on a link

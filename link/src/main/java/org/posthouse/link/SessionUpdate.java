@@ -25,7 +25,9 @@ public record SessionUpdate(Kind kind, long consumed, long answered, SortedMap<I
     public static final int BYTES_MAX = 8 << 20;
 
     private static final int HEAD_BYTES = 9;
-    private static final int SMALL_BYTES = 16 << 10;
+    /// Written together with the head: a second write comes too late for the link's batch, and wakes both sides again.
+    private static final int FIRST_BYTES = 96 << 10;
+
     private static final byte[] NOTHING = new byte[0];
 
     /// What it is.
@@ -80,18 +82,16 @@ public record SessionUpdate(Kind kind, long consumed, long answered, SortedMap<I
             int count)
             throws IOException {
         byte[] change = changes == null ? NOTHING : encode(consumed, answered, changes);
-        boolean together = count <= SMALL_BYTES;
-        byte[] head = new byte[HEAD_BYTES + change.length + (together ? count : 0)];
+        int first = Math.min(count, FIRST_BYTES);
+        byte[] head = new byte[HEAD_BYTES + change.length + first];
         head[0] = (byte) kind.code;
         number(head, 1, change.length);
         number(head, 5, count);
         System.arraycopy(change, 0, head, HEAD_BYTES, change.length);
-        if (together) {
-            System.arraycopy(bytes, from, head, HEAD_BYTES + change.length, count);
-        }
+        System.arraycopy(bytes, from, head, HEAD_BYTES + change.length, first);
         out.write(head, 0, head.length);
-        if (!together) {
-            out.write(bytes, from, count);
+        if (first < count) {
+            out.write(bytes, from + first, count - first);
         }
     }
 
