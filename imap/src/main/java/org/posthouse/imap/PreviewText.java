@@ -23,7 +23,7 @@ import org.posthouse.mailstore.OpenMessage;
 final class PreviewText {
     private static final int CHARACTERS_MAX = 200;
     private static final int READ_BYTES_MAX = 1 << 20; // a page may begin with as much style
-    private static final int CHUNK_BYTES = 16 << 10;
+    private static final int CHUNK_BYTES = 2 << 10; // most often enough
     private static final int PARTS_MAX = 10;
 
     private PreviewText() {}

@@ -7,13 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import org.posthouse.replication.DiskCheck;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.FlushJobInfo;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
@@ -38,6 +42,12 @@ final class Index implements AutoCloseable {
     private static final int ARENA_BYTES = 32 << 10;
 
     private static final int MEMTABLES = 3;
+
+    /// A flush has rows of every table, so merging it rewrites the whole level below. RocksDB would do so after four.
+    private static final int FLUSHES_MERGED = 8;
+
+    /// Of a memtable's size. A delivery looks for two rows that are not there.
+    private static final double MEMTABLE_FILTER = 0.006;
 
     private static final int FLUSH_BYTES_MIN = 64 << 10; // RocksDB takes no less
 
@@ -85,11 +95,13 @@ final class Index implements AutoCloseable {
                 beforeFlush.run();
             }
         };
-        options = new Options()
-                .setCreateIfMissing(true)
+        options = hinted().setCreateIfMissing(true)
                 .setWriteBufferSize(Math.max(flushBytes, FLUSH_BYTES_MIN))
                 .setArenaBlockSize(ARENA_BYTES)
                 .setMaxWriteBufferNumber(MEMTABLES)
+                .setLevel0FileNumCompactionTrigger(FLUSHES_MERGED)
+                .setMemtableWholeKeyFiltering(true)
+                .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER)
                 .setWriteBufferManager(memory.writeBuffers())
                 .setListeners(List.of(listener))
                 .setTargetFileSizeBase(16L << 20)
@@ -105,6 +117,7 @@ final class Index implements AutoCloseable {
                         .setBlockCache(memory.cache())
                         .setBlockSize(BLOCK_BYTES)
                         .setCacheIndexAndFilterBlocks(true)
+                        .setPinL0FilterAndIndexBlocksInCache(true)
                         .setFilterPolicy(filter)
                         .setFormatVersion(5));
         try {
@@ -112,6 +125,18 @@ final class Index implements AutoCloseable {
         } catch (RocksDBException e) {
             closeOptions();
             throw new IOException("the index in " + folder + " cannot be opened: " + e.getMessage(), e);
+        }
+    }
+
+    /// A memtable remembers for each table where its last row went; the next one mostly goes beside it. RocksDB's Java
+    /// side has no setter for that.
+    private static Options hinted() {
+        Properties hint = new Properties();
+        hint.setProperty("memtable_insert_with_hint_prefix_extractor", "fixed:1");
+        try (DBOptions whole = new DBOptions();
+                ColumnFamilyOptions family =
+                        Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hint))) {
+            return new Options(whole, family);
         }
     }
 

@@ -11,7 +11,7 @@ public final class Processors {
     /// By how much such work slows down then.
     public static final int SLOWER = 10;
 
-    private static final double BUSY_LOAD = 0.85;
+    private static final double BUSY_LOAD = 0.75;
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final AtomicLong LOOKED = new AtomicLong(System.nanoTime() - LOOK_NANOS);
     private static volatile boolean busy;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// One replica of a storage group: the state machine that applies its log. docs/design/store.md has the rules that
 /// make a crash harmless; they live here and in [Index] and [Segments]:
 ///
-/// 1. The index on disk never points at a body that is not: before RocksDB writes anything, [#beforeFlush] syncs
+/// 1. The index on disk never points at a body that is not: before RocksDB writes anything, [#syncIfOpen] syncs
 ///    the segments. If that fails, there or elsewhere, the process halts.
 /// 2. A checkpoint closes the open segment, flushes, and only links closed files. No file changes after it was
 ///    closed.
@@ -55,6 +55,7 @@ public final class StorageGroup implements ReplicatedState {
     private final Map<String, Integer> tableSums = new ConcurrentHashMap<>();
     private final Deque<Digest> digests = new ArrayDeque<>(); // under state
     private final HotRows hotRows = new HotRows(); // under state
+    private final WriteBehind writeBehind = new WriteBehind(this::syncIfOpen); // under state
     private volatile Index index; // under life
     private volatile Segments segments; // under life
     private Meta meta = new Meta(); // under state
@@ -127,7 +128,7 @@ public final class StorageGroup implements ReplicatedState {
     private String openFiles() throws IOException {
         segments = new Segments(folder.resolve("segments"));
         index = FormerLayout.open(
-                folder.resolve("index"), from -> new Index(from, memory, settings.flushBytes(), this::beforeFlush));
+                folder.resolve("index"), from -> new Index(from, memory, settings.flushBytes(), this::syncIfOpen));
         byte[] value = index.get(Keys.META);
         if (value == null && index.any(new byte[0])) {
             return "the index does not say how far it is";
@@ -166,10 +167,13 @@ public final class StorageGroup implements ReplicatedState {
         }
     }
 
-    /// Crash rule 1. Runs on RocksDB's thread before it writes a memtable.
-    private void beforeFlush() {
+    /// Crash rule 1. Runs on RocksDB's thread before it writes a memtable, and for [WriteBehind].
+    private void syncIfOpen() {
+        Segments open = segments; // closed after the index, and synced then
         try {
-            sync();
+            if (open != null) {
+                open.sync(settings.fatal());
+            }
         } catch (IOException e) {
             LOG.debug("that was fatal", e);
         }
@@ -205,6 +209,7 @@ public final class StorageGroup implements ReplicatedState {
 
     @Override
     public byte[] apply(Position position, ByteBuffer bytes) {
+        int length = bytes.remaining();
         Entry entry = Entry.decode(bytes);
         Work work;
         byte[] answer;
@@ -236,6 +241,7 @@ public final class StorageGroup implements ReplicatedState {
                 }
             }
             applied = position;
+            writeBehind.wrote(length);
         } finally {
             state.unlock();
         }
