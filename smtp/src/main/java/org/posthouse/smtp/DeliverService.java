@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 ///   `answer CODE ENHANCED TEXT` for the client, or `retry WHY`: not the owner, or outcome unknown.
 /// - Stream `enqueue`: the same for a message that others get on other virtual servers, who are named behind the head.
 /// - Call `recipient` (fields `virtual-server`, `size`; the request is the users, one in a line): `ok`, `full`,
-///   `retry WHY`, or `answer CODE ENHANCED TEXT` for the address of a public folder that is gone.
+///   `retry WHY`, or `answer CODE ENHANCED TEXT` for the address of a public folder that is gone. To a call with
+///   the field `unlimited`, that word is the answer if none of them has a quota.
 /// - Call `outgoing`: the same for a message that others get outside the cluster; `answer CODE ENHANCED TEXT` if it is
 ///   not taken for them.
 /// - Call `heard` (field `virtual-server`; the request is one answer in a line: key, space, delivery id): which answers
@@ -54,6 +55,7 @@ public final class DeliverService implements LinkService {
 
     static final String CONTENT = "content";
     static final String APART = "apart";
+    static final String UNLIMITED = "unlimited";
     static final String ANSWER = "answer ";
     static final String RETRY = "retry ";
 
@@ -93,7 +95,8 @@ public final class DeliverService implements LinkService {
                 Optional<Answer> refusal =
                         head.kind().equals(OUTGOING) ? outgoing.refusal(virtualServer) : Optional.empty();
                 yield refusal.map(answer -> ANSWER + answer.line())
-                        .orElseGet(() -> room(virtualServer, lines, size))
+                        .orElseGet(() ->
+                                room(virtualServer, lines, size, head.fields().containsKey(UNLIMITED)))
                         .getBytes(StandardCharsets.UTF_8);
             }
             case HEARD -> {
@@ -130,7 +133,7 @@ public final class DeliverService implements LinkService {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private String room(String virtualServer, List<String> users, long size) {
+    private String room(String virtualServer, List<String> users, long size, boolean knowsUnlimited) {
         Optional<Served> served = stores.apply(virtualServer);
         if (served.isEmpty()) {
             return RETRY + virtualServer + " is not on this node";
@@ -138,7 +141,7 @@ public final class DeliverService implements LinkService {
         try {
             return Targets.refusal(served.get().store(), quotas, users, size)
                     .map(answer -> answer.equals(Answer.OVER_QUOTA) ? "full" : ANSWER + answer.line())
-                    .orElse("ok");
+                    .orElseGet(() -> knowsUnlimited && Targets.unlimited(quotas, users) ? UNLIMITED : "ok");
         } catch (StoreException e) {
             return RETRY + e.getMessage();
         }

@@ -32,6 +32,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
     private final SpoolSpace space;
     private final Patience patience;
     private final ReplyConfirmations confirmations;
+    private final Unlimited unlimited = new Unlimited();
 
     /// How long this side waits.
     ///
@@ -98,18 +99,29 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
 
     @Override
     RecipientAnswer room(RecipientPlace.Local local, long declaredSize) {
+        RecipientAnswer accepted = new RecipientAnswer.Accepted(local.virtualServer(), local.users(), local.outside());
+        boolean stays = local.outside().isEmpty();
+        if (stays
+                && owners.owner(local.virtualServer())
+                        .filter(owner -> unlimited.known(owner, local))
+                        .isPresent()) {
+            return accepted;
+        }
+        TreeMap<String, String> fields =
+                new TreeMap<>(Map.of("virtual-server", local.virtualServer(), "size", Long.toString(declaredSize)));
+        fields.put(DeliverService.UNLIMITED, "");
         // Owners of earlier releases know no questions about mail that leaves: then nobody takes any.
-        Opening question = new Opening(
-                local.outside().isEmpty() ? DeliverService.RECIPIENT : DeliverService.OUTGOING,
-                new TreeMap<>(Map.of("virtual-server", local.virtualServer(), "size", Long.toString(declaredSize))));
+        Opening question = new Opening(stays ? DeliverService.RECIPIENT : DeliverService.OUTGOING, fields);
         byte[] users = String.join("\n", local.users()).getBytes(StandardCharsets.UTF_8);
         AskingDeadline asking = new AskingDeadline(patience.pauseMax().dividedBy(4));
         return repeat(local.virtualServer(), patience.recipient(), "a recipient", () -> false, (owner, wait, left) -> {
                     Duration deadline = min(asking.next(), min(patience.attempt(), left));
                     return switch (ask(owner, wait, question, users, deadline)) {
-                        case "ok" ->
-                            Optional.of(new RecipientAnswer.Accepted(
-                                    local.virtualServer(), local.users(), local.outside()));
+                        case "ok" -> Optional.of(accepted);
+                        case DeliverService.UNLIMITED -> {
+                            unlimited.note(owner, local);
+                            yield Optional.of(accepted);
+                        }
                         case "full" -> Optional.of(new RecipientAnswer.Refused(Answer.OVER_QUOTA));
                         case String answer
                         when answer.startsWith(DeliverService.ANSWER) ->

@@ -66,6 +66,11 @@ final class Targets {
         return refusal;
     }
 
+    /// Whether all are users without a quota.
+    static boolean unlimited(Quotas quotas, List<String> users) {
+        return users.stream().allMatch(user -> FolderAddress.of(user).isEmpty() && quotas.bytesMax(user) <= 0);
+    }
+
     private static Optional<Answer> refusal(MailStore store, Quotas quotas, String user, long declaredSize) {
         Optional<String> address = FolderAddress.of(user);
         boolean room;

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
@@ -260,6 +263,35 @@ class RemoteReceptionTest {
     }
 
     @Test
+    void aRecipientWithoutAQuotaIsAskedAboutOnceInAWhile() {
+        RemoteReception reception = reception(PATIENT);
+        Supplier<RecipientAnswer> ann = () -> reception.recipient("", "ann@example.org", 0);
+        Wait.until("a RCPT that asks nobody", () -> {
+            n1.faults.clear();
+            assertThat(ann.get()).isInstanceOf(RecipientAnswer.Accepted.class);
+            n1.faults.add(new Fault.Down());
+            assertThat(ann.get()).isInstanceOf(RecipientAnswer.Accepted.class);
+            return !n1.faults.isEmpty();
+        });
+        quota = 1_000;
+        store.used = 1_000;
+        RecipientAnswer full = new RecipientAnswer.Refused(Answer.OVER_QUOTA);
+        owners.now(n2);
+        assertThat(ann.get()).as("another owner is asked").isEqualTo(full);
+        owners.now(n1);
+        Wait.until("the quota to count", () -> ann.get().equals(full));
+    }
+
+    @Test
+    void aFrontEndOfAnEarlierReleaseHearsNothingOfQuotas() throws IOException {
+        Opening question =
+                new Opening(DeliverService.RECIPIENT, new TreeMap<>(Map.of("virtual-server", "vs1", "size", "0")));
+        assertThat(n1.call(question, "ann@example.org".getBytes(UTF_8), LONG))
+                .asString(UTF_8)
+                .isEqualTo("ok");
+    }
+
+    @Test
     void aMessageWaitsForAnOwner() throws Exception {
         owners.now(null);
         CompletableFuture<RecipientAnswer> recipient =
@@ -330,9 +362,9 @@ class RemoteReceptionTest {
                         RecipientAnswer.Refused.class,
                         refused -> assertThat(refused.answer().line()).startsWith("451 4.3.0"));
         n1.faults.addAll(List.of(new Fault.Down(), new Fault.CutAnswer(), new Fault.Frozen()));
+        quota = 1_000;
         assertThat(patient.recipient("", "ann@example.org", 0))
                 .isEqualTo(new RecipientAnswer.Accepted("vs1", List.of("ann@example.org")));
-        quota = 1_000;
         store.used = 900;
         assertThat(patient.recipient("", "ann@example.org", 100)).isInstanceOf(RecipientAnswer.Accepted.class);
         assertThat(patient.recipient("", "ann@example.org", 101))
