@@ -153,7 +153,7 @@ public final class StoreService implements MailStore {
     public void confirm(Epoch epoch) {
         gate.require(epoch);
         try {
-            confirmations.confirm().get(CONFIRM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            Void _ = ShortWaits.get(confirmations.confirm(), CONFIRM_TIMEOUT.toNanos());
         } catch (ExecutionException | TimeoutException e) {
             throw new StoreException(Kind.NOT_OPEN, "this node cannot confirm that it owns the virtual server", e);
         } catch (InterruptedException e) {

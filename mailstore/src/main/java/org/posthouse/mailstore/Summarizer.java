@@ -46,7 +46,6 @@ final class Summarizer {
             if (kept[i] == null || !format.current(kept[i])) {
                 try {
                     made.put(lastBody, format.make(store, lastBody));
-                    Thread.yield(); // or a thread that mail wakes waits for the end of this one's time slice
                 } catch (IOException | RuntimeException e) {
                     // Whoever reads that message meets the same, and tells. No message may fail all replicas' upkeep.
                     StorageGroup.LOG.debug("body {} gets no summary now", lastBody, e);

@@ -36,11 +36,6 @@ public final class ShortWaits {
 
         Waiter(Runnable wake) {
             this.wake = wake;
-            WAITERS.add(this);
-            wanted = true;
-            if (resting) {
-                LockSupport.unpark(LOOKER);
-            }
         }
 
         @Override
@@ -53,12 +48,14 @@ public final class ShortWaits {
     ///
     /// @param lock the condition's, held
     /// @param first whether this is the first wait for the thing; a further one is not expected to be short
+    @SuppressWarnings("WaitNotInLoop")
+    // Justification: the loop is the caller's.
     public static long await(Lock lock, Condition condition, long nanos, boolean first) throws InterruptedException {
         if (!first || !spares(nanos)) {
             return condition.awaitNanos(nanos);
         }
         long end = System.nanoTime() + nanos;
-        try (var _ = new Waiter(() -> signal(lock, condition))) {
+        try (var _ = waiter(() -> signal(lock, condition))) {
             condition.await();
         }
         return end - System.nanoTime();
@@ -71,11 +68,21 @@ public final class ShortWaits {
         if (!future.isDone() && spares(nanos)) {
             CompletableFuture<Void> woken = new CompletableFuture<>();
             var _ = future.whenComplete((_, _) -> woken.complete(null));
-            try (var _ = new Waiter(() -> woken.complete(null))) {
+            try (var _ = waiter(() -> woken.complete(null))) {
                 woken.get();
             }
         }
         return future.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+    }
+
+    private static Waiter waiter(Runnable wake) {
+        Waiter waiter = new Waiter(wake);
+        WAITERS.add(waiter);
+        wanted = true;
+        if (resting) {
+            LockSupport.unpark(LOOKER);
+        }
+        return waiter;
     }
 
     private static boolean spares(long nanos) {
