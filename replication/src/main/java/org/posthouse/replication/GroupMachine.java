@@ -372,6 +372,7 @@ final class GroupMachine extends BaseStateMachine {
     public CompletableFuture<Void> flush(long index) {
         try {
             events.beforeFlush();
+            LogChecksum.giveTo(division.getRaftLog());
             return CompletableFuture.completedFuture(null);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);

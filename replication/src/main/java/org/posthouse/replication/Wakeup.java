@@ -32,7 +32,7 @@ final class Wakeup extends AwaitForSignal {
         }
     }
 
-    private static Field field(Object of, String name) throws NoSuchFieldException {
+    static Field field(Object of, String name) throws NoSuchFieldException {
         Field field = of.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field;
