@@ -246,6 +246,9 @@ final class ImapConnection implements Conversation {
         if (reads) {
             tell(entry.tells());
         }
+        if (entry.command() instanceof AppendCommand) {
+            session.out().underNothing(); // its answer says only what is committed
+        }
         session.out().tagged(tag, "OK", completed.code(), completed.text());
     }
 

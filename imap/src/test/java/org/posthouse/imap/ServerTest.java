@@ -270,6 +270,16 @@ class ServerTest {
         assertThat(client.heard()).contains("a1 OK", "* BYE [UNAVAILABLE]").doesNotContain("* LIST", "a2 OK", "a3");
     }
 
+    @Test
+    void aCommittedAppendNeedsNoConfirmationButNewsWithItDo() {
+        MemoryDuplex alone = MemoryDuplex.saying(LOGIN, "a2 APPEND INBOX {1+}", "x");
+        server.server().serve(alone, losing(0));
+        assertThat(alone.heard()).contains("a2 OK [APPENDUID");
+        MemoryDuplex selecting = MemoryDuplex.saying(LOGIN, "a2 SELECT INBOX", "a3 APPEND INBOX {1+}", "x");
+        server.server().serve(selecting, losing(0));
+        assertThat(selecting.heard()).contains("* BYE [UNAVAILABLE]").doesNotContain("EXISTS", "a3 OK");
+    }
+
     /// A login to a store that is lost after so many confirmations.
     private Login losing(int confirmations) {
         return attempt ->
