@@ -39,7 +39,7 @@ final class ReplicationBench implements Callable<Integer> {
     private static final int SIZE_BYTES = 10_240;
     private static final Duration WARM_TURN = Duration.ofSeconds(10);
     /// Of the cluster's processor time.
-    private static final double COMPILING_WARM = 0.04;
+    private static final double COMPILING_WARM = 0.02;
 
     @Spec
     private CommandSpec spec;
@@ -59,7 +59,7 @@ final class ReplicationBench implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            defaultValue = "420",
+            defaultValue = "780",
             description = "The cluster works until its compilers are done, so long at most. Default: ${DEFAULT-VALUE}.")
     private int warmUpSeconds;
 
