@@ -272,12 +272,12 @@ class ServerTest {
 
     @Test
     void aCommittedAppendNeedsNoConfirmationButNewsWithItDo() {
-        MemoryDuplex alone = MemoryDuplex.saying(LOGIN, "a2 APPEND INBOX {1+}", "x");
-        server.server().serve(alone, losing(0));
+        MemoryDuplex alone = MemoryDuplex.saying(LOGIN, "a2 APPEND INBOX {1}", "x");
+        server.server().serve(alone, losing(1)); // that one for the continuation
         assertThat(alone.heard()).contains("a2 OK [APPENDUID");
-        MemoryDuplex selecting = MemoryDuplex.saying(LOGIN, "a2 SELECT INBOX", "a3 APPEND INBOX {1+}", "x");
-        server.server().serve(selecting, losing(0));
-        assertThat(selecting.heard()).contains("* BYE [UNAVAILABLE]").doesNotContain("EXISTS", "a3 OK");
+        MemoryDuplex selecting = MemoryDuplex.saying(LOGIN, "a2 SELECT INBOX", "a3 APPEND INBOX {1}", "x");
+        server.server().serve(selecting, losing(1));
+        assertThat(selecting.heard()).contains("a2 OK", "* BYE [UNAVAILABLE]").doesNotContain("* 2 EXISTS", "a3 OK");
     }
 
     /// A login to a store that is lost after so many confirmations.
