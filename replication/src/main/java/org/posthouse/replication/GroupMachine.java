@@ -85,6 +85,7 @@ final class GroupMachine extends BaseStateMachine {
 
     private volatile RaftServer.Division division;
     private volatile Consumer<Boolean> onApplied = _ -> {};
+    private volatile Runnable onNotLeader = () -> {};
     private volatile boolean closing;
     private boolean skipping; // of the thread that applies
     private volatile Throwable failure;
@@ -133,6 +134,11 @@ final class GroupMachine extends BaseStateMachine {
     void onApplied(Consumer<Boolean> told) {
         onApplied = told;
         told.accept(true);
+    }
+
+    /// Sets who is told when leadership has ended.
+    void onNotLeader(Runnable told) {
+        onNotLeader = told;
     }
 
     /// From now on a close is ours.
@@ -318,6 +324,7 @@ final class GroupMachine extends BaseStateMachine {
         } finally {
             leadership.unlock();
         }
+        onNotLeader.run();
     }
 
     @Override

@@ -156,6 +156,7 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
             SharedRpc.Share share = (SharedRpc.Share) server.getServerRpc();
             Proposer proposer = new Proposer(group, division, share.senders(), settings.limits(), progress, timer);
             machine.onApplied(proposer::applied);
+            machine.onNotLeader(proposer::leadershipEnded);
             Membership membership =
                     new Membership(group, self(), server, division, proposer, snapshots, settings.limits());
             Succession succession = new Succession(group, self(), server, division, membership, settings.limits());

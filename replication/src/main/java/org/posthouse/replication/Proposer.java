@@ -3,8 +3,10 @@ package org.posthouse.replication;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,6 +58,7 @@ final class Proposer {
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong underWay = new AtomicLong();
+    private final Map<Proposal, CompletableFuture<RaftClientReply>> unanswered = new ConcurrentHashMap<>();
     private final Senders senders;
     private final GroupCommit batches;
     private final CommitRecords records;
@@ -181,19 +184,22 @@ final class Proposer {
             retry(proposal, null);
             return;
         }
-        CompletableFuture<RaftClientReply> reply;
+        CompletableFuture<RaftClientReply> reply = new CompletableFuture<>();
+        unanswered.put(proposal, reply);
         progress.beginAppend();
         try {
-            reply = ratis.submitClientRequestAsync(request(proposal, RaftClientRequest.writeRequestType()));
+            var _ = ratis.submitClientRequestAsync(request(proposal, RaftClientRequest.writeRequestType()))
+                    .whenComplete((done, e) -> {
+                        boolean _ = e == null ? reply.complete(done) : reply.completeExceptionally(e);
+                    });
         } catch (IOException | RuntimeException | Error e) { // the next batch waits for its answer
-            underWay.decrementAndGet();
-            failed(proposal, e);
-            return;
+            reply.completeExceptionally(e);
         } finally {
             progress.appending.decrementAndGet();
             progress.appended(proposal.index());
         }
         var _ = reply.whenComplete((done, e) -> {
+            unanswered.remove(proposal);
             underWay.decrementAndGet();
             if (e != null) {
                 failed(proposal, e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);
@@ -204,6 +210,16 @@ final class Proposer {
             } else {
                 release(proposal);
                 proposal.answer.complete(done.getMessage() instanceof Proposal.Answer(byte[] bytes) ? bytes : null);
+            }
+        });
+    }
+
+    /// Leadership has ended, and Ratis has refused what was under way. It forgets an entry that it applies at that very
+    /// moment, and every later batch would wait for that one for ever.
+    void leadershipEnded() {
+        unanswered.forEach((proposal, reply) -> {
+            if (proposal.appended) {
+                reply.completeExceptionally(new IOException(group + ": this process leads no more"));
             }
         });
     }

@@ -99,6 +99,7 @@
 /// - Each entry goes to each follower by itself, and each commit by a message of its own; [EntrySender] gathers them.
 /// - A sender or the applying thread misses a signal that comes just before it waits. They get a [Wakeup].
 /// - Each commit is followed by a record of it, and so by a second flush; switched off for [CommitRecords].
+/// - A leader that steps down while it applies an entry may never answer for that one; [Proposer] does.
 /// - The log's checksum is computed without the processor's instructions for it; [LogChecksum] takes its place.
 /// - A log file is lengthened with zeroes before entries are written, whatever is set; [LogInspector] reckons with it.
 /// - A change of members whose new one is silent fails only while the leader has nothing else to do; [EntrySender]

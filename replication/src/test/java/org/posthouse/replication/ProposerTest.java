@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +15,12 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +32,45 @@ class ProposerTest {
     private static Object fake(Map<String, Object> answers, Class<?>... kinds) {
         InvocationHandler handler = (_, method, _) -> answers.get(method.getName());
         return Proxy.newProxyInstance(ProposerTest.class.getClassLoader(), kinds, handler);
+    }
+
+    @Test
+    void anEntryThatRatisForgetsAsLeadershipEndsIsAnsweredAllTheSame() {
+        Map<String, Object> answers = Map.of(
+                "getMemberId",
+                MEMBER,
+                "getRaftConf",
+                fake(Map.of("getCurrentPeers", List.of(), "getPreviousPeers", List.of()), RaftConfiguration.class),
+                "submitClientRequestAsync",
+                new CompletableFuture<RaftClientReply>());
+        List<Proposal> handedOver = new ArrayList<>();
+        InvocationHandler forgetful = (_, method, arguments) -> {
+            if (arguments != null && arguments[0] instanceof RaftClientRequest request) {
+                handedOver.add((Proposal) request.getMessage());
+            }
+            return answers.get(method.getName());
+        };
+        Object division = Proxy.newProxyInstance(
+                ProposerTest.class.getClassLoader(),
+                new Class<?>[] {RaftServer.Division.class, RaftClientAsynchronousProtocol.class},
+                forgetful);
+        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+            Proposer proposer = new Proposer(
+                    new GroupName("vs1"),
+                    (RaftServer.Division) division,
+                    new Senders(),
+                    RaftLimits.DEFAULTS,
+                    new GroupProgress(),
+                    timer);
+            CompletableFuture<byte[]> inTheLog = proposer.propose(new byte[1]);
+            CompletableFuture<byte[]> notYet = proposer.propose(new byte[1]);
+            handedOver.getFirst().appended = true;
+            proposer.leadershipEnded();
+            assertThat(inTheLog).isCompletedExceptionally();
+            assertThat(((ReplicationException) inTheLog.exceptionNow()).kind())
+                    .isEqualTo(ReplicationException.Kind.UNKNOWN);
+            assertThat(notYet).as("Ratis has yet to say whether it takes that").isNotDone();
+        }
     }
 
     @Test
