@@ -34,6 +34,16 @@ class ProposerTest {
         return Proxy.newProxyInstance(ProposerTest.class.getClassLoader(), kinds, handler);
     }
 
+    private static Proposer proposer(Object division, ScheduledExecutorService timer) {
+        return new Proposer(
+                new GroupName("vs1"),
+                (RaftServer.Division) division,
+                new Senders(),
+                RaftLimits.DEFAULTS,
+                new GroupProgress(),
+                timer);
+    }
+
     @Test
     void anEntryThatRatisForgetsAsLeadershipEndsIsAnsweredAllTheSame() {
         Map<String, Object> answers = Map.of(
@@ -55,13 +65,7 @@ class ProposerTest {
                 new Class<?>[] {RaftServer.Division.class, RaftClientAsynchronousProtocol.class},
                 forgetful);
         try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
-            Proposer proposer = new Proposer(
-                    new GroupName("vs1"),
-                    (RaftServer.Division) division,
-                    new Senders(),
-                    RaftLimits.DEFAULTS,
-                    new GroupProgress(),
-                    timer);
+            Proposer proposer = proposer(division, timer);
             CompletableFuture<byte[]> inTheLog = proposer.propose(new byte[1]);
             CompletableFuture<byte[]> notYet = proposer.propose(new byte[1]);
             handedOver.getFirst().appended = true;
@@ -82,13 +86,7 @@ class ProposerTest {
                 RaftServer.Division.class,
                 RaftClientAsynchronousProtocol.class);
         try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
-            Proposer proposer = new Proposer(
-                    new GroupName("vs1"),
-                    (RaftServer.Division) division,
-                    new Senders(),
-                    RaftLimits.DEFAULTS,
-                    new GroupProgress(),
-                    timer);
+            Proposer proposer = proposer(division, timer);
             CompletableFuture<Thread> woken = proposer.confirmLeadership().thenApply(_ -> Thread.currentThread());
             reply.complete(RaftClientReply.newBuilder()
                     .setClientId(ClientId.randomId())
