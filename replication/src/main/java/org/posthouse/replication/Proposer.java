@@ -134,8 +134,10 @@ final class Proposer {
                     senders.appended();
                 }
             }
-        } catch (RuntimeException e) { // a batch may be waiting behind it
+        } catch (IllegalStateException e) {
             LOG.debug("{}: the log was closed before a commit record", group, e);
+        } catch (RuntimeException e) { // a batch may be waiting behind it
+            LOG.error("{}: a commit record could not be appended; please report this", group, e);
         } finally {
             underWay.decrementAndGet();
         }
