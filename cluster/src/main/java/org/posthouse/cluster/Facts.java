@@ -254,13 +254,14 @@ public record Facts(
                 .orElse(false);
     }
 
-    /// Whether a replica's own applied index has come up to what the leader has committed.
+    /// Whether a replica's own applied index has come up to what the leader has committed. One that has applied
+    /// nothing has not, however short the log: the vote of an empty log counts in no election.
     boolean caughtUp(String group, Replica replica) {
         Optional<Membership> leader = leader(group);
         return leader.isPresent()
                 && membership(group, replica.node(), replica.incarnation())
-                        .filter(own ->
-                                !own.failed() && own.applied() >= leader.get().committed() - CAUGHT_UP_ENTRIES)
+                        .filter(own -> !own.failed()
+                                && own.applied() >= Math.max(0, leader.get().committed() - CAUGHT_UP_ENTRIES))
                         .isPresent();
     }
 }

@@ -2,7 +2,10 @@ package org.posthouse.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ReplicaChange.Step;
@@ -51,6 +54,42 @@ class LossStoriesTest extends ModelStories {
         assertThat(cluster.image.nodes().get("n3").state()).isEqualTo(NodeState.UP);
         assertThat(online("vs2", "n2")).as("nothing else moved").isTrue();
         assertThat(online("vs3", "n4")).as("nothing else moved").isTrue();
+    }
+
+    /// The log is so short that an empty one is hardly behind; but Ratis counts no vote from it.
+    @Test
+    void noLossIsSaidToBeSurvivedByTheVoteOfAnEmptyReplica() {
+        assertThat(survives("vs1")).isTrue();
+        String heir = server("vs1").permission().heir().orElseThrow();
+        String third = server("vs1").replicas().voters().stream()
+                .map(Replica::node)
+                .filter(node -> !node.equals("n1") && !node.equals(heir))
+                .findFirst()
+                .orElseThrow();
+        assertThat(Survival.of(cluster.image, emptyOn(heir), "vs1").reason()).contains("has not caught up");
+        assertThat(Survival.of(cluster.image, emptyOn(third), "vs1").reason()).contains("still catching up");
+    }
+
+    /// What is known, except that this node has nothing of vs1 yet.
+    private Facts emptyOn(String node) {
+        SortedMap<String, Facts.Heard> heard = new TreeMap<>(cluster.facts().nodes());
+        Facts.Heartbeat was = heard.get(node).heartbeat();
+        SortedMap<String, Facts.Membership> groups = new TreeMap<>(was.groups());
+        int incarnation = groups.get("vs1").incarnation();
+        groups.put(
+                "vs1",
+                new Facts.Membership(
+                        incarnation, false, Optional.empty(), 0, -1, -1, List.of(), false, new TreeMap<>()));
+        Facts.Heartbeat empty = new Facts.Heartbeat(
+                node,
+                was.incarnation(),
+                was.process(),
+                was.processAgeMillis(),
+                groups,
+                was.featureLevel(),
+                was.lease());
+        heard.put(node, new Facts.Heard(0, empty));
+        return new Facts(heard, cluster.facts().watchedMillis(), false);
     }
 
     /// An attempt to send a command may be late, and its sender has been answered on another.

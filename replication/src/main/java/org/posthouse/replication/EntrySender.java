@@ -215,9 +215,9 @@ final class EntrySender extends GrpcLogAppender {
 
     /// How long a voter is left alone yet for which no commit waits, since the heir keeps up.
     private long restMillis() {
-        return waitsFor(heir()) && !heirLate && senders.twoAreAMajority(getServer())
-                ? REST_MILLIS - sinceSentMillis()
-                : 0;
+        long has = getFollower().getMatchIndex();
+        boolean rests = waitsFor(heir()) && !heirLate && senders.mayRest(getServer(), has);
+        return rests ? REST_MILLIS - sinceSentMillis() : 0;
     }
 
     private long sinceSentMillis() {

@@ -50,7 +50,8 @@ public interface GroupMember extends ReplicatedLog {
     /// @param leading whether this member is the leader and ready: it has applied its own term's first entry
     /// @param term current term
     /// @param members the configuration in force, in order of id: the newest in the log, committed or not
-    /// @param settled whether that configuration is committed, and not on the way to another
+    /// @param settled whether that configuration is committed, and not on the way to another; on the leader, also
+    ///     that whom it gives a vote has heard of it, or is not waited for any more
     /// @param committed index known committed
     /// @param applied position applied by the replica here
     /// @param snapshotIndex index of the newest snapshot here, -1 for none; of a witness, of its mark: what is not

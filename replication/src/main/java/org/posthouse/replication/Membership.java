@@ -44,6 +44,8 @@ final class Membership {
     private static final Duration TRANSFER_TRY = Duration.ofSeconds(1);
     private static final Duration HOLD_MAX = Duration.ofMillis(300);
     private static final long GONE_MILLIS = 1_500;
+    /// For so many election timeouts a change waits for its new voter to hear of it.
+    private static final int NEWS_TIMEOUTS = 4;
 
     /// A configuration of Ratis' and what it says.
     private record Known(RaftConfiguration configuration, List<Member> members) {}
@@ -62,6 +64,7 @@ final class Membership {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private volatile Known lastKnown;
+    private volatile List<MemberId> newVoters = List.of(); // by the step under way
     private volatile long lastSetAt = System.nanoTime();
 
     /// @param snapshots those that a new member may be filled from
@@ -93,11 +96,12 @@ final class Membership {
         return known.members();
     }
 
-    /// Whether the configuration in force is committed and not a joint one.
+    /// See [GroupMember.View#settled].
     boolean settled() {
         RaftConfiguration now = division.getRaftConf();
         return now.getPreviousPeers().isEmpty()
-                && now.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
+                && now.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex()
+                && newVoters.stream().noneMatch(id -> has(Member.Role.VOTER, id, members()));
     }
 
     /// What the leader knows of the others; empty on others.
@@ -125,6 +129,10 @@ final class Membership {
 
     private Optional<GroupMember.Follower> follower(MemberId id) {
         return followers().stream().filter(known -> known.id().equals(id)).findFirst();
+    }
+
+    private long matchIndex(MemberId id) {
+        return follower(id).map(GroupMember.Follower::matchIndex).orElse(-1L);
     }
 
     // ---- leadership
@@ -271,7 +279,7 @@ final class Membership {
                 throw new ReplicationException(
                         Kind.REFUSED, group + ": the members are " + current + ", not " + expected);
             }
-            if (target.stream().noneMatch(member -> member.id().equals(self) && member.role() == Member.Role.VOTER)) {
+            if (!has(Member.Role.VOTER, self, target)) {
                 throw new ReplicationException(
                         Kind.REFUSED, group + ": a leader hands over before it is removed or loses its vote");
             }
@@ -283,10 +291,31 @@ final class Membership {
             }
             awaitFilled(current, target);
             for (List<Member> step : steps) {
-                set(current, step);
+                step(current, step);
                 current = step;
             }
         });
+    }
+
+    /// The others can commit a change without its new voter, but that one gives no vote before it has heard of it. If
+    /// the leader were lost in between, nobody might be elected.
+    private void step(List<Member> from, List<Member> to) throws IOException {
+        newVoters = to.stream()
+                .filter(member -> member.role() == Member.Role.VOTER && !has(Member.Role.VOTER, member.id(), from))
+                .map(Member::id)
+                .toList();
+        try {
+            set(from, to);
+            long news = division.getRaftConf().getLogEntryIndex();
+            long end = System.nanoTime() + limits.electionMax().toNanos() * NEWS_TIMEOUTS;
+            while (newVoters.stream().anyMatch(id -> matchIndex(id) < news)
+                    && division.getInfo().isLeader()
+                    && System.nanoTime() < end) {
+                LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+            }
+        } finally {
+            newVoters = List.of();
+        }
     }
 
     private boolean gone(MemberId id) {
@@ -301,7 +330,7 @@ final class Membership {
     /// elected.
     private void awaitFilled(List<Member> from, List<Member> to) {
         List<MemberId> promoted = to.stream()
-                .filter(member -> member.role() == Member.Role.VOTER && listens(member.id(), from))
+                .filter(member -> member.role() == Member.Role.VOTER && has(Member.Role.LISTENER, member.id(), from))
                 .map(Member::id)
                 .toList();
         if (promoted.isEmpty()) {
@@ -312,8 +341,7 @@ final class Membership {
         long committed = division.getRaftLog().getLastCommittedIndex();
         long end = System.nanoTime() + PROMOTION_MAX.toNanos();
         for (MemberId id : promoted) {
-            while (mayStartAnew(System.nanoTime() - listeningSince)
-                    || follower(id).map(GroupMember.Follower::matchIndex).orElse(-1L) < committed) {
+            while (mayStartAnew(System.nanoTime() - listeningSince) || matchIndex(id) < committed) {
                 mustLead();
                 if (System.nanoTime() > end) {
                     throw new ReplicationException(
@@ -330,8 +358,8 @@ final class Membership {
         return listeningNanos > ANEW_FROM.toNanos() && listeningNanos < ANEW_TO.toNanos();
     }
 
-    private static boolean listens(MemberId id, List<Member> members) {
-        return members.stream().anyMatch(member -> member.id().equals(id) && member.role() == Member.Role.LISTENER);
+    private static boolean has(Member.Role role, MemberId id, List<Member> members) {
+        return members.stream().anyMatch(member -> member.id().equals(id) && member.role() == role);
     }
 
     private Duration leadingFor() {

@@ -33,9 +33,14 @@ final class Senders {
         return known(leader).id();
     }
 
-    /// Not so while a replica is moved, by way of four voters.
-    boolean twoAreAMajority(RaftServer.Division leader) {
-        return known(leader).makesAMajority();
+    /// Whether a third voter may be left alone while the heir keeps up. Not while a replica is moved, by way of four
+    /// voters. Nor before it has the configuration, which is also a leader's first entry: a new voter gives no vote
+    /// until then, and Ratis counts none that comes from an empty log.
+    ///
+    /// @param matchIndex the last entry that it is known to have
+    boolean mayRest(RaftServer.Division leader, long matchIndex) {
+        Heir known = known(leader);
+        return known.makesAMajority() && matchIndex >= known.of().getLogEntryIndex();
     }
 
     private Heir known(RaftServer.Division leader) {

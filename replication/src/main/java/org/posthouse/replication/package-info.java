@@ -124,9 +124,10 @@
 /// - It counts the whole log that it finds as on disk, forced or not; [LogInspector] brings it there first.
 /// - On a full disk it leaves empty files in place of this member's vote and configuration; [RaftMeta] makes them
 ///   again.
-/// - Known and not closed: a member that is promoted from listener cannot vote between the first (joint) and second
-///   configuration entry of that change. If the leader is lost for good just then (some milliseconds), and its vote is
-///   needed, nobody is elected until the leader returns.
+/// - Known and not closed: a member gives no vote before it has the configuration that gives it one, and a candidate
+///   that knows of a commit counts no vote from an empty log. If the leader is lost for good just then (some
+///   milliseconds after a change, or after the group was formed), and that vote is needed, nobody is elected until the
+///   leader returns. So such a member never rests ([Senders#mayRest]), and a change is not done before it has heard.
 /// - Known and not closed: the address of a known peer id is not changed before a restart of the process.
 ///
 /// Ratis logs much: run `org.apache.ratis` at level WARN, and `org.apache.ratis.grpc` at ERROR.

@@ -85,6 +85,42 @@ class MembershipTest {
         }
     }
 
+    /// Owner and heir commit the change by themselves; but the third gives no vote before it has heard that it may.
+    @Test
+    void aChangeIsNotDoneBeforeTheNewVoterHasIt() throws Exception {
+        CountDownLatch repaired = new CountDownLatch(1);
+        try (TestCluster cluster = new TestCluster(folder).calm().formed(2, 2)) {
+            Node owner = cluster.leader();
+            Node heir = cluster.others(owner).getFirst();
+            List<Member> two = owner.member.view().members();
+            Node third = cluster.add("n3");
+            third.join();
+            List<Member> three = List.of(two.get(0), two.get(1), third.voter());
+            ((HostedGroup) third.member).flushProbe = () -> {
+                if (third.member.view().members().equals(three)) {
+                    Wait.until("its disk to go on", () -> repaired.getCount() == 0);
+                }
+            };
+
+            CompletableFuture<Void> done = owner.member.change(two, three);
+            try {
+                Wait.until("the heir to hear that it is committed", () -> {
+                    GroupMember.View view = heir.member.view();
+                    return view.members().equals(three) && view.settled();
+                });
+                assertThat(owner.member.view().settled()).isFalse();
+                assertThat(done).isNotDone();
+            } finally {
+                repaired.countDown();
+            }
+            assertThat(done).succeedsWithin(Wait.PATIENCE);
+            assertThat(owner.member.view().settled()).isTrue();
+            owner.crash();
+            owner.member = null;
+            assertThat(cluster.leader().propose("x")).isEqualTo("1:x");
+        }
+    }
+
     @Test
     void aListenerStaysOneWhenTheLeaderIsLost() throws Exception {
         try (TestCluster cluster = new TestCluster(folder).formed(3)) {

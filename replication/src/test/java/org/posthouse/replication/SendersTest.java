@@ -17,6 +17,7 @@ class SendersTest {
     private static final RaftPeer THIRD = voter("n3", 0);
     private static final RaftPeer FOURTH = voter("n4", 0);
     private static final List<RaftPeer> THREE = List.of(OWNER, HEIR, THIRD);
+    private static final long CONFIGURED_AT = 7;
 
     private final Senders senders = new Senders();
 
@@ -26,7 +27,8 @@ class SendersTest {
 
     /// @param before the voters that a joint change leaves; empty outside of one
     private static RaftServer.Division leader(RaftPeer self, List<RaftPeer> voters, List<RaftPeer> before) {
-        RaftConfiguration members = ServerImplUtils.newRaftConfiguration(voters, List.of(), 1, before, List.of());
+        RaftConfiguration members =
+                ServerImplUtils.newRaftConfiguration(voters, List.of(), CONFIGURED_AT, before, List.of());
         return (RaftServer.Division) Proxy.newProxyInstance(
                 RaftServer.class.getClassLoader(),
                 new Class<?>[] {RaftServer.Division.class},
@@ -34,7 +36,7 @@ class SendersTest {
     }
 
     private boolean thirdMayRest(List<RaftPeer> voters, List<RaftPeer> before) {
-        return senders.twoAreAMajority(leader(OWNER, voters, before));
+        return senders.mayRest(leader(OWNER, voters, before), CONFIGURED_AT);
     }
 
     @Test
@@ -46,6 +48,14 @@ class SendersTest {
         assertThat(thirdMayRest(four, List.of())).as("four voters").isFalse();
         assertThat(thirdMayRest(moved, four)).as("the old one loses its vote").isFalse();
         assertThat(thirdMayRest(moved, List.of())).as("after").isTrue();
+    }
+
+    @Test
+    void nobodyRestsBeforeItHasTheConfiguration() {
+        RaftServer.Division leader = leader(OWNER, THREE, List.of());
+        assertThat(senders.mayRest(leader, -1)).as("with an empty log").isFalse();
+        assertThat(senders.mayRest(leader, CONFIGURED_AT - 1)).isFalse();
+        assertThat(senders.mayRest(leader, CONFIGURED_AT)).isTrue();
     }
 
     @Test
