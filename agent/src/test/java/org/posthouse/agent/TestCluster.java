@@ -226,15 +226,26 @@ final class TestCluster implements AutoCloseable {
         return operator.await("node:" + node, PATIENCE);
     }
 
-    /// Waits until all replicas of each virtual server have applied as much, and have the same digest.
+    /// Waits until all replicas of each virtual server have what any has now, and the same digest.
     void awaitEqualDigests() {
+        // A status goes by heartbeats, which may all be from before the last write.
+        Map<String, Long> newest = new TreeMap<>();
+        for (String name : image().virtualServers().keySet()) {
+            agents.values().stream()
+                    .flatMap(agent -> agent.group(name).stream())
+                    .forEach(group -> newest.merge(name, group.applied().index(), Math::max));
+        }
         awaitStatus("equal digests", status -> status.virtualServers().stream()
-                .allMatch(server -> server.replicas().stream()
-                                        .map(replica -> replica.appliedIndex() + " " + replica.digest())
-                                        .distinct()
-                                        .count()
-                                == 1
-                        && !server.replicas().getFirst().digest().isEmpty()));
+                .allMatch(server -> equalFrom(newest.getOrDefault(server.storage(), 0L), server.replicas())));
+    }
+
+    private static boolean equalFrom(long index, List<StatusReport.ReplicaStatus> replicas) {
+        StatusReport.ReplicaStatus first = replicas.getFirst();
+        return first.appliedIndex() >= index
+                && !first.digest().isEmpty()
+                && replicas.stream()
+                        .allMatch(replica -> replica.appliedIndex() == first.appliedIndex()
+                                && replica.digest().equals(first.digest()));
     }
 
     /// Waits until each virtual server survives the loss of its owner.
