@@ -19,6 +19,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
@@ -141,22 +142,26 @@ final class TestCluster implements AutoCloseable {
 
         /// Has this node stand for election at once, as a leader that hands over would: nobody waits for a timeout.
         void stand() throws IOException {
+            TermIndex last = division().getRaftLog().getLastEntryTermIndex();
+            var _ = host.rpc()
+                    .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
+                            .setServerRequest(toItself())
+                            .setLeaderLastEntry(last == null ? TermIndexProto.getDefaultInstance() : last.toProto())
+                            .build());
+        }
+
+        /// Ratis' server of the group.
+        RaftServer.Division division() throws IOException {
+            return host.rpc().serverOf(toItself()).getDivision(RaftIds.group(cluster, GROUP));
+        }
+
+        private RaftRpcRequestProto toItself() {
             RaftGroupId group = RaftIds.group(cluster, GROUP);
-            RaftRpcRequestProto toItself = RaftRpcRequestProto.newBuilder()
+            return RaftRpcRequestProto.newBuilder()
                     .setRequestorId(RaftIds.peer(id()).toByteString())
                     .setReplyId(RaftIds.peer(id()).toByteString())
                     .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
                     .build();
-            TermIndex last = host.rpc()
-                    .serverOf(toItself)
-                    .getDivision(group)
-                    .getRaftLog()
-                    .getLastEntryTermIndex();
-            var _ = host.rpc()
-                    .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
-                            .setServerRequest(toItself)
-                            .setLeaderLastEntry(last == null ? TermIndexProto.getDefaultInstance() : last.toProto())
-                            .build());
         }
 
         /// Ratis' folder of the group.
