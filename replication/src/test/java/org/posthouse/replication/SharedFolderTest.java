@@ -52,6 +52,13 @@ class SharedFolderTest {
         open.forEach(SharedFolder::close);
     }
 
+    /// An empty folder. A holder that is left open would go on to delete old epochs in it.
+    private void beginAnew() throws IOException {
+        end();
+        Durable.deleteTree(folder);
+        Files.createDirectory(folder);
+    }
+
     private static SharedFolder.Times times(Duration beat) {
         return new SharedFolder.Times(
                 beat, Duration.ofSeconds(4), Duration.ofSeconds(6), Duration.ofSeconds(20), Duration.ofNanos(1));
@@ -170,8 +177,7 @@ class SharedFolderTest {
 
     private void wakes(String step, Beats beats, long wakesAt) throws IOException {
         String what = "wakes before '" + step + "', beats " + beats + ", after " + wakesAt;
-        Durable.deleteTree(folder);
-        Files.createDirectory(folder);
+        beginAnew();
         SharedFolder n1 = first();
         TreeSet<String> acknowledged = new TreeSet<>();
         write(n1, "before");
@@ -267,8 +273,7 @@ class SharedFolderTest {
     @Test
     void aFreeLockThatWasNotTheHoldersProvesNothing() throws IOException {
         for (boolean wakes : new boolean[] {false, true}) {
-            Durable.deleteTree(folder);
-            Files.createDirectory(folder);
+            beginAnew();
             SharedFolder n1 = first();
             time.addAndGet(10_000);
             SharedFolder n2 = kept(SharedFolder.takeOver(waiting("n2")));
@@ -304,8 +309,7 @@ class SharedFolderTest {
 
     private void takerWakes(String step, boolean locked, long wakesAfter) throws IOException {
         String what = "n2 wakes before '" + step + "', with lock " + locked + ", after " + wakesAfter;
-        Durable.deleteTree(folder);
-        Files.createDirectory(folder);
+        beginAnew();
         SharedFolder n1 = first();
         TreeSet<String> acknowledged = new TreeSet<>();
         writes(n1, "by n1", acknowledged);
