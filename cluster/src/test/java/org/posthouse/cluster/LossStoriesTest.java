@@ -2,7 +2,6 @@ package org.posthouse.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,37 +58,33 @@ class LossStoriesTest extends ModelStories {
     /// The log is so short that an empty one is hardly behind; but Ratis counts no vote from it.
     @Test
     void noLossIsSaidToBeSurvivedByTheVoteOfAnEmptyReplica() {
-        assertThat(survives("vs1")).isTrue();
         String heir = server("vs1").permission().heir().orElseThrow();
         String third = server("vs1").replicas().voters().stream()
                 .map(Replica::node)
                 .filter(node -> !node.equals("n1") && !node.equals(heir))
                 .findFirst()
                 .orElseThrow();
-        assertThat(Survival.of(cluster.image, emptyOn(heir), "vs1").reason()).contains("has not caught up");
-        assertThat(Survival.of(cluster.image, emptyOn(third), "vs1").reason()).contains("still catching up");
+        assertThat(survivalOfAShortLog(third, 0).survives()).isTrue();
+        assertThat(survivalOfAShortLog(third, -1).reason()).contains("still catching up");
+        assertThat(survivalOfAShortLog(heir, -1).reason()).contains("has not caught up");
     }
 
-    /// What is known, except that this node has nothing of vs1 yet.
-    private Facts emptyOn(String node) {
-        SortedMap<String, Facts.Heard> heard = new TreeMap<>(cluster.facts().nodes());
-        Facts.Heartbeat was = heard.get(node).heartbeat();
-        SortedMap<String, Facts.Membership> groups = new TreeMap<>(was.groups());
-        int incarnation = groups.get("vs1").incarnation();
-        groups.put(
-                "vs1",
-                new Facts.Membership(
-                        incarnation, false, Optional.empty(), 0, -1, -1, List.of(), false, new TreeMap<>()));
-        Facts.Heartbeat empty = new Facts.Heartbeat(
-                node,
-                was.incarnation(),
-                was.process(),
-                was.processAgeMillis(),
-                groups,
-                was.featureLevel(),
-                was.lease());
-        heard.put(node, new Facts.Heard(0, empty));
-        return new Facts(heard, cluster.facts().watchedMillis(), false);
+    /// Of vs1, if its log had five entries, and one node had applied only up to `applied`.
+    private Survival survivalOfAShortLog(String node, long applied) {
+        SortedMap<String, Facts.Heard> heard = new TreeMap<>();
+        cluster.facts().nodes().forEach((name, last) -> {
+            Facts.Heartbeat was = last.heartbeat();
+            SortedMap<String, Facts.Membership> groups = new TreeMap<>(was.groups());
+            groups.computeIfPresent("vs1", (_, own) -> at(own, name.equals(node) ? applied : 4));
+            var told = new Facts.Heartbeat(name, was.incarnation(), 1, 1, groups, was.featureLevel(), was.lease());
+            heard.put(name, new Facts.Heard(0, told));
+        });
+        return Survival.of(cluster.image, new Facts(heard, 0, false), "vs1");
+    }
+
+    private static Facts.Membership at(Facts.Membership own, long index) {
+        return new Facts.Membership(
+                own.incarnation(), own.leading(), own.open(), 0, index, index, own.members(), false, own.resources());
     }
 
     /// An attempt to send a command may be late, and its sender has been answered on another.
