@@ -26,6 +26,7 @@ import org.posthouse.cluster.Setting;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.link.Join;
 import org.posthouse.link.JoinToken;
+import org.posthouse.wire.Rush;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -349,6 +350,7 @@ final class FrontEndCommand extends OperatorCommand {
                     boolean besideNode)
             throws Exception {
         Precedence.take();
+        Rush.watch();
         switch (dir.open()) {
             case Machine machine ->
                 FrontEndProcess.run(

@@ -19,6 +19,7 @@ import org.posthouse.cluster.Command.SetNodeDuty;
 import org.posthouse.cluster.Command.WriteOffNode;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.Survival;
+import org.posthouse.wire.Rush;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -357,6 +358,7 @@ final class NodeCommand extends OperatorCommand {
                     Optional<String> name)
             throws Exception {
         Precedence.take();
+        Rush.watch();
         NodeSetup setup =
                 switch (dir.open()) {
                     case Machine machine -> machine.node();

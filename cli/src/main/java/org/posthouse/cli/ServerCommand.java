@@ -30,6 +30,7 @@ import org.posthouse.cluster.SharedStorage.Fencing;
 import org.posthouse.cluster.SharedStorage.Support;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.replication.SharedFolder;
+import org.posthouse.wire.Rush;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -190,6 +191,7 @@ final class ServerCommand extends OperatorCommand {
             throws Exception {
         String support = allowed(folder);
         Precedence.take();
+        Rush.watch();
         OutsideServer server = folder.server();
         String name = server.settings().name();
         LOG.info("{}: {}", name, support);

@@ -27,6 +27,7 @@ import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
 import org.posthouse.wire.DeflateDuplex;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.Rush;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +89,7 @@ final class SessionRelay {
     private final ReentrantLock sending = new ReentrantLock();
     private final ReentrantLock telling = new ReentrantLock(); // held by whoever writes to the client
     private final Suspicion suspicion = new Suspicion();
+    private final Rush.Asker asker = Rush.asker();
     private volatile Duplex client;
     private volatile DeflateDuplex compressed;
     private volatile LinkStream owner;
@@ -210,6 +212,7 @@ final class SessionRelay {
                 }
                 retained.append(buffer, taken);
                 said = System.nanoTime();
+                asker.asked();
                 if (lost) {
                     LockSupport.unpark(reader);
                 }
@@ -223,6 +226,8 @@ final class SessionRelay {
             }
         } catch (IOException e) {
             log.debug("The client {} went away: {}", from.remote(), e.getMessage());
+        } finally {
+            asker.answered();
         }
         clientEnded = true;
         passOn(owner);
@@ -422,6 +427,7 @@ final class SessionRelay {
     }
 
     private void write(byte[] bytes) throws IOException {
+        asker.answered();
         telling.lock();
         try {
             client.output().write(bytes);

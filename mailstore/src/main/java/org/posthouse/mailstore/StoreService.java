@@ -18,6 +18,7 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.replication.ReplicatedLog;
 import org.posthouse.replication.ReplicationException;
+import org.posthouse.wire.Rush;
 import org.posthouse.wire.ShortWaits;
 
 /// The mail store of one virtual server on a node that has a replica of it: reads come from the storage group,
@@ -398,6 +399,8 @@ public final class StoreService implements MailStore {
         }
         // Given back when the outcome is there, not when the wait for it ends: what is under way stays bounded.
         var _ = proposed.whenComplete((_, _) -> inFlight.release(kilobytes));
+        Rush.Asker asker = Rush.asker();
+        asker.asked();
         try {
             byte[] answer = ShortWaits.get(proposed, endNanos - System.nanoTime());
             gate.requireWritten();
@@ -409,6 +412,8 @@ public final class StoreService implements MailStore {
             throw new StoreException(Kind.UNKNOWN, "interrupted", e);
         } catch (ExecutionException e) {
             throw failed(e.getCause());
+        } finally {
+            asker.answered();
         }
     }
 
