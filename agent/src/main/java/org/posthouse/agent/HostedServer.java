@@ -27,7 +27,6 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Housekeeping;
 import org.posthouse.mailstore.OpenedBy;
-import org.posthouse.mailstore.Processors;
 import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreMemory;
@@ -355,7 +354,7 @@ final class HostedServer implements AutoCloseable {
         StoreService service = new StoreService(group, member, System::currentTimeMillis, around.storeLevel());
         hosting = new Hosting(incarnation, member, Optional.of(new Mail(group, service)));
         store.behind(service);
-        upkeep.behind(new Housekeeping(service, Processors::busy));
+        upkeep.behind(Housekeeping.besideMail(service));
         around.changed().run();
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 
@@ -23,6 +24,7 @@ public final class Housekeeping implements AutoCloseable {
     private static final int EXPIRE_ENTRIES_MAX = 50;
     private static final Duration ROUND_MAX = Duration.ofMinutes(5);
     private static final int FAILURES_MAX = 5;
+    private static final AtomicLong APPLIED_IN_PROCESS = new AtomicLong();
 
     /// How often and how long.
     ///
@@ -43,6 +45,7 @@ public final class Housekeeping implements AutoCloseable {
     private volatile Schedule schedule = Schedule.DEFAULT;
     private volatile Retention retention = Retention.NONE;
     private final BooleanSupplier processorsBusy;
+    private final AtomicLong appliedByAll;
     private final Compaction compaction;
     private final Scrubber scrubber;
     private final Optional<Summarizer> summarizer;
@@ -61,19 +64,25 @@ public final class Housekeeping implements AutoCloseable {
     private long scrubbedNanos;
     private boolean started;
     private long appliedBefore;
+    private long appliedByAllBefore;
     private int yielded; // rounds in a row
 
     /// For one virtual server's replica in this process.
     public Housekeeping(StoreService store) {
-        this(store, () -> false);
+        this(store, () -> false, new AtomicLong());
     }
 
-    /// The same where it shares the processors with mail.
-    ///
+    /// The same where it shares the processors with mail, that of the process' other replicas too.
+    public static Housekeeping besideMail(StoreService store) {
+        return new Housekeeping(store, Processors::busy, APPLIED_IN_PROCESS);
+    }
+
     /// @param processorsBusy as [Processors#busy]
-    public Housekeeping(StoreService store, BooleanSupplier processorsBusy) {
+    /// @param appliedByAll to which each who shares the processors adds the entries that it has applied
+    Housekeeping(StoreService store, BooleanSupplier processorsBusy, AtomicLong appliedByAll) {
         this.store = store;
         this.processorsBusy = processorsBusy;
+        this.appliedByAll = appliedByAll;
         this.group = store.group();
         this.compaction = new Compaction(group);
         this.scrubber = new Scrubber(group);
@@ -173,8 +182,10 @@ public final class Housekeeping implements AutoCloseable {
     /// Whether this round leaves the processors to the mail that comes in.
     private boolean yields() {
         long applied = group.applied().index();
-        boolean crowded = applied != appliedBefore && processorsBusy.getAsBoolean();
+        long byAll = appliedByAll.addAndGet(applied - appliedBefore);
+        boolean crowded = byAll != appliedByAllBefore && processorsBusy.getAsBoolean();
         appliedBefore = applied;
+        appliedByAllBefore = byAll;
         yielded = crowded ? (yielded + 1) % Processors.SLOWER : 0;
         return yielded > 0;
     }

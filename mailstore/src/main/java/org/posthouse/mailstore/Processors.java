@@ -11,7 +11,10 @@ public final class Processors {
     /// By how much such work slows down then.
     public static final int SLOWER = 10;
 
-    private static final double BUSY_LOAD = 0.75;
+    /// Mail that leaves less than one processor free would wait behind such work: on two, that is half.
+    private static final double BUSY_LOAD =
+            Math.clamp(1 - 1.0 / Runtime.getRuntime().availableProcessors(), 0.5, 0.75);
+
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final AtomicLong LOOKED = new AtomicLong(System.nanoTime() - LOOK_NANOS);
     private static volatile boolean busy;

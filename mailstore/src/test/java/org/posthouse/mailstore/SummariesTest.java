@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,7 +101,8 @@ final class SummariesTest {
                 return new byte[] {1};
             }
         }));
-        try (Housekeeping housekeeping = new Housekeeping(at.store, () -> true)) {
+        AtomicLong appliedByAll = new AtomicLong();
+        try (Housekeeping housekeeping = new Housekeeping(at.store, () -> true, appliedByAll)) {
             long first = bodyOf(at.deliver("first"));
             for (int round = 1; round <= Processors.SLOWER; round++) {
                 assertThat(kept(first)).isNull();
@@ -110,6 +112,9 @@ final class SummariesTest {
             assertThat(kept(first)).isNotNull();
 
             long last = bodyOf(at.deliver("last"));
+            housekeeping.work(0, true);
+            assertThat(kept(last)).isNull();
+            appliedByAll.incrementAndGet(); // mail for another virtual server
             housekeeping.work(0, true);
             assertThat(kept(last)).isNull();
             housekeeping.work(0, true); // nothing has come since
