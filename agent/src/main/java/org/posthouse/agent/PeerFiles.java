@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
-import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
@@ -14,6 +13,7 @@ import org.posthouse.link.Opening;
 final class PeerFiles {
     private static final Duration LINK_WAIT = Duration.ofSeconds(5);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    private static final int BUFFER_BYTES = 64 << 10;
 
     private PeerFiles() {}
 
@@ -25,27 +25,27 @@ final class PeerFiles {
 
     /// Gives what a peer has asked for.
     static void give(LinkStream stream, Source source) throws IOException {
-        try (stream;
-                InputStream file = source.open(stream.opening())) {
+        try (InputStream file = source.open(stream.opening())) {
             OutputStream out = stream.output();
             out.write(0);
-            file.transferTo(out);
-            out.flush();
-            stream.finish();
-            // The peer closes when it has everything; closing first would cut off what is still under way.
-            stream.readTimeout(READ_TIMEOUT);
-            stream.input().transferTo(OutputStream.nullOutputStream());
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int count = file.read(buffer); count >= 0; count = file.read(buffer)) {
+                out.write(buffer, 0, count);
+            }
+            stream.close();
         } catch (IOException | RuntimeException e) {
             stream.reset(String.valueOf(e.getMessage()));
         }
     }
 
-    /// Asks a node; to be closed by the caller.
+    /// Asks a node; to be closed by the caller. A request with a field `file` gets a bulk connection.
     ///
     /// @param what for the error
     static InputStream ask(Links links, String node, Opening asked, String what) throws IOException {
-        Link link = links.await("node:" + node, LINK_WAIT);
-        LinkStream stream = link.open(asked);
+        String peer = "node:" + node;
+        LinkStream stream = asked.fields().containsKey("file")
+                ? links.openBulk(peer, asked)
+                : links.await(peer, LINK_WAIT).open(asked);
         try {
             stream.readTimeout(READ_TIMEOUT);
             if (stream.input().read() != 0) {

@@ -273,7 +273,9 @@ final class ConnectedStream implements LinkStream {
         boolean forever = left == 0;
         while (true) {
             if (closed) {
-                throw failure == null ? new IOException("the stream is closed") : again(failure);
+                throw failure == null
+                        ? new IOException("the stream is closed")
+                        : RemoteException.copy(opening, failure);
             }
             if (arrivedBytes > 0) {
                 return true;
@@ -282,7 +284,7 @@ final class ConnectedStream implements LinkStream {
                 return false;
             }
             if (failure != null) {
-                throw again(failure);
+                throw RemoteException.copy(opening, failure);
             }
             if (silentTooLong) {
                 throw new SocketTimeoutException("nothing arrived on the stream for too long");
@@ -357,7 +359,7 @@ final class ConnectedStream implements LinkStream {
     private void awaitRoom(long deadline) throws IOException {
         for (boolean first = true; true; first = false) {
             if (failure != null) {
-                throw again(failure);
+                throw RemoteException.copy(opening, failure);
             }
             if (closed || localFinished) {
                 throw new IOException("the stream is closed for writing");
@@ -504,13 +506,6 @@ final class ConnectedStream implements LinkStream {
         } finally {
             link.lock().unlock();
         }
-    }
-
-    /// Of an exception that several threads may get, each gets its own, with its own stack trace.
-    private static IOException again(IOException failure) {
-        return failure instanceof RemoteException
-                ? new RemoteException(failure.getMessage())
-                : new IOException(failure.getMessage(), failure);
     }
 
     // ---- the two halves as streams; they hold nothing, so they are made when asked for ----

@@ -22,11 +22,14 @@ record Frame(Type type, int stream, byte[] payload) {
     /// Greets: other programs and other releases are told apart before anything is believed.
     private static final int MAGIC = 0x50484c31;
 
+    /// A bit of the greeting's feature octet, which older releases neither send nor read.
+    private static final byte OFFERS_BULK = 1;
+
     private static final byte[] NOTHING = new byte[0];
 
     /// What a frame is, each with its octet on the wire.
     enum Type {
-        /// First from both ends: magic and the receive window of each stream.
+        /// First from both ends: magic, the receive window of each stream, and an octet of features.
         HELLO(0),
         /// Nothing but a sign of life.
         PING(1),
@@ -88,9 +91,10 @@ record Frame(Type type, int stream, byte[] payload) {
         return new Frame(
                 Type.HELLO,
                 0,
-                ByteBuffer.allocate(2 * Integer.BYTES)
+                ByteBuffer.allocate(2 * Integer.BYTES + 1)
                         .putInt(MAGIC)
                         .putInt(windowBytes)
+                        .put(OFFERS_BULK)
                         .array());
     }
 
@@ -110,6 +114,11 @@ record Frame(Type type, int stream, byte[] payload) {
         return window;
     }
 
+    /// Whether the sender of this greeting accepts bulk connections.
+    boolean helloOffersBulk() {
+        return payload.length > 2 * Integer.BYTES && (payload[2 * Integer.BYTES] & OFFERS_BULK) != 0;
+    }
+
     int creditBytes() throws IOException {
         if (payload.length != Integer.BYTES) {
             throw new IOException("credit of " + payload.length + " octets");
@@ -126,7 +135,20 @@ record Frame(Type type, int stream, byte[] payload) {
     }
 
     void put(ByteBuffer into) {
-        into.put(type.code).putInt(stream).putInt(payload.length).put(payload);
+        putHeader(into, type, stream, payload.length);
+        into.put(payload);
+    }
+
+    static void putHeader(ByteBuffer into, Type type, int stream, int length) {
+        into.put(type.code).putInt(stream).putInt(length);
+    }
+
+    /// Checks the payload length in a received header.
+    static int requireLength(int length) throws IOException {
+        if (length < 0 || length > PAYLOAD_BYTES_MAX) {
+            throw new IOException("a frame of " + Integer.toUnsignedString(length) + " bytes");
+        }
+        return length;
     }
 
     /// Waits for the next frame.
@@ -135,10 +157,7 @@ record Frame(Type type, int stream, byte[] payload) {
     static Frame read(DataInputStream in) throws IOException {
         Type type = Type.of(in.readUnsignedByte());
         int stream = in.readInt();
-        int length = in.readInt();
-        if (length < 0 || length > PAYLOAD_BYTES_MAX) {
-            throw new IOException("a frame of " + Integer.toUnsignedString(length) + " bytes");
-        }
+        int length = requireLength(in.readInt());
         byte[] payload = length == 0 ? NOTHING : new byte[length];
         in.readFully(payload);
         return new Frame(type, stream, payload);

@@ -4,12 +4,10 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
-import org.posthouse.wire.SocketReadAhead;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +52,7 @@ final class LinkConnection implements Link {
     private final LinkSettings settings;
     private final LinkServices services;
     private final int peerWindowBytes;
+    private final boolean offersBulk;
     private final DataInputStream in;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -69,16 +67,9 @@ final class LinkConnection implements Link {
     private String downReason;
     private volatile boolean heard;
 
-    private LinkConnection(
-            Socket socket,
-            SocketReadAhead below,
-            SSLSocket tls,
-            LinkHandshake shown,
-            boolean initiator,
-            LinkSettings settings,
-            LinkServices services)
+    private LinkConnection(LinkHandshake shown, boolean initiator, LinkSettings settings, LinkServices services)
             throws IOException {
-        this.socket = socket;
+        this.socket = shown.socket();
         this.peer = shown.peer();
         this.certificate = shown.certificate();
         this.address = (InetSocketAddress) socket.getRemoteSocketAddress();
@@ -86,20 +77,21 @@ final class LinkConnection implements Link {
         this.settings = settings;
         this.services = services;
         this.nextId = initiator ? 1 : 2;
-        OutputStream out = tls.getOutputStream();
-        this.outbox = new LinkOutbox(lock, settings, out, below.getOutputStream());
+        SSLSocket tls = shown.tls();
+        this.outbox = new LinkOutbox(
+                lock, settings, tls.getOutputStream(), shown.below().getOutputStream());
         this.in = new DataInputStream(new BufferedInputStream(new Ear(tls.getInputStream(), this::hear), HEADS_BYTES));
         // Both greet before either believes in the link. In TLS 1.3 a client is done with its handshake before the
         // server has looked at the client's certificate: only the greeting says that it was accepted.
-        ByteBuffer hello = ByteBuffer.allocate(64);
-        Frame.hello(settings.windowBytes()).put(hello);
-        out.write(hello.array(), 0, hello.position());
-        out.flush();
+        shown.send(Frame.hello(settings.windowBytes()));
         Frame answer = Frame.read(in);
         if (answer.type() == Frame.Type.BYE) {
             throw new RemoteException(peer + " refuses the link: " + answer.reason());
         }
         this.peerWindowBytes = answer.helloWindow();
+        this.offersBulk = answer.helloOffersBulk();
+        // From here on silence is found by ticks.
+        socket.setSoTimeout(0);
     }
 
     /// Makes a connected socket a link, as the end that connected.
@@ -114,49 +106,23 @@ final class LinkConnection implements Link {
             LinkSettings settings,
             LinkServices services)
             throws IOException {
-        return establish(socket, () -> {
-            // Host and port are the key under which TLS remembers sessions to resume.
-            SocketReadAhead below = SocketReadAhead.ofLink(socket);
-            SSLSocket tls = (SSLSocket)
-                    identity.context().getSocketFactory().createSocket(below, to.getHostString(), to.getPort(), true);
-            tls.setUseClientMode(true);
-            LinkHandshake shown = LinkHandshake.with(socket, tls, identity, settings);
-            if (!expected.equals(ANYBODY) && !shown.peer().equals(expected)) {
-                throw new IOException(to + " is " + shown.peer() + ", not " + expected);
-            }
-            return new LinkConnection(socket, below, tls, shown, true, settings, services);
-        });
-    }
-
-    /// Makes an accepted socket a link.
-    ///
-    /// @throws IOException if the peer has no certificate of this cluster; the socket is closed then
-    static LinkConnection accept(Socket socket, PeerIdentity identity, LinkSettings settings, LinkServices services)
-            throws IOException {
-        return establish(socket, () -> {
-            SocketReadAhead below = SocketReadAhead.ofLink(socket);
-            SSLSocket tls = (SSLSocket) identity.context().getSocketFactory().createSocket(below, null, true);
-            tls.setUseClientMode(false);
-            tls.setNeedClientAuth(true);
-            LinkHandshake shown = LinkHandshake.with(socket, tls, identity, settings);
-            return new LinkConnection(socket, below, tls, shown, false, settings, services);
-        });
-    }
-
-    private interface Attempt {
-        LinkConnection make() throws IOException;
-    }
-
-    private static LinkConnection establish(Socket socket, Attempt attempt) throws IOException {
         try {
-            LinkConnection link = attempt.make();
-            // From here on silence is found by ticks.
-            socket.setSoTimeout(0);
-            return link;
+            LinkHandshake shown = LinkHandshake.connect(socket, to, expected, false, identity, settings);
+            return new LinkConnection(shown, true, settings, services);
         } catch (IOException | RuntimeException e) {
-            closeQuietly(socket);
+            LinkHandshake.closeQuietly(socket);
             throw e;
         }
+    }
+
+    /// Makes an accepted connection a link.
+    static LinkConnection accept(LinkHandshake shown, LinkSettings settings, LinkServices services) throws IOException {
+        return new LinkConnection(shown, false, settings, services);
+    }
+
+    /// Whether the peer accepts bulk connections.
+    boolean offersBulk() {
+        return offersBulk;
     }
 
     /// Starts reading and writing.
@@ -376,16 +342,8 @@ final class LinkConnection implements Link {
             lock.unlock();
         }
         // The bare socket: TLS would first say goodbye, and wait for whoever is stuck in a write.
-        closeQuietly(socket);
+        LinkHandshake.closeQuietly(socket);
         ended.countDown();
-    }
-
-    private static void closeQuietly(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            log.debug("Closing a link's socket failed.", e);
-        }
     }
 
     /// Called once a tick: counts silence, and breaks its own; ends streams whose peers are silent for too long.

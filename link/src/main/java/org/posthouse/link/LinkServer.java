@@ -31,6 +31,7 @@ public final class LinkServer implements AutoCloseable {
     private final LinkServices services;
     private final LinkSettings settings;
     private final ServerSocket listening;
+    private final BulkStreams bulk;
     private final LinkClock clock;
     private final Semaphore handshakes = new Semaphore(HANDSHAKES_MAX);
     private final Map<Socket, Long> begun = new ConcurrentHashMap<>();
@@ -46,6 +47,7 @@ public final class LinkServer implements AutoCloseable {
         this.services = services;
         this.settings = settings;
         this.listening = listening;
+        this.bulk = new BulkStreams(identity);
         this.clock = new LinkClock("link-server", settings.liveness(), this::tick);
     }
 
@@ -83,11 +85,12 @@ public final class LinkServer implements AutoCloseable {
 
     private void tick() {
         links.forEach(LinkConnection::tick);
+        bulk.tick(peer -> linksOf(peer) > 0);
         // The socket's own timeout bounds one read, not a stranger who sends a byte a second.
         long oldest = System.nanoTime() - 2 * settings.connectTimeout().toNanos();
         begun.forEach((socket, since) -> {
             if (since - oldest < 0) {
-                closeQuietly(socket);
+                LinkHandshake.closeQuietly(socket);
             }
         });
     }
@@ -112,12 +115,19 @@ public final class LinkServer implements AutoCloseable {
 
     private void establish(Socket socket) {
         begun.put(socket, System.nanoTime());
+        boolean accepted = false;
         try {
             if (closed) {
-                closeQuietly(socket);
                 return;
             }
-            LinkConnection link = LinkConnection.accept(socket, identity, settings, services);
+            LinkHandshake shown = LinkHandshake.accept(socket, identity, settings);
+            if (shown.bulk()) {
+                bulk.accept(shown, services);
+                accepted = true;
+                return;
+            }
+            LinkConnection link = LinkConnection.accept(shown, settings, services);
+            accepted = true;
             links.add(link);
             link.start(reason -> {
                 links.remove(link);
@@ -140,12 +150,16 @@ public final class LinkServer implements AutoCloseable {
         } catch (IOException e) {
             log.warn("Refused a link from {}: {}", socket.getRemoteSocketAddress(), e.getMessage());
         } finally {
+            if (!accepted) {
+                LinkHandshake.closeQuietly(socket);
+            }
             begun.remove(socket);
             handshakes.release();
         }
     }
 
     private void endRevoked() {
+        bulk.endRevoked();
         for (LinkConnection link : links) {
             identity.revocation().reason(link.peer(), link.certificate()).ifPresent(reason -> {
                 log.warn("Ending the link from {} at {}: {}", link.peer(), link.address(), reason);
@@ -163,14 +177,6 @@ public final class LinkServer implements AutoCloseable {
         return links.stream().filter(link -> link.peer().equals(peer)).count();
     }
 
-    private static void closeQuietly(Socket socket) {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            log.debug("Closing a stranger's socket failed.", e);
-        }
-    }
-
     /// Stops listening and ends all links, those that are just being made too.
     @Override
     public void close() {
@@ -184,7 +190,8 @@ public final class LinkServer implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        begun.keySet().forEach(LinkServer::closeQuietly);
+        begun.keySet().forEach(LinkHandshake::closeQuietly);
+        bulk.close();
         clock.close();
         LinkClock.closeAll(links, "the process ends");
     }

@@ -75,7 +75,7 @@ public final class LinkServices {
     Found find(String kind, String peer) {
         Entry entry = byKind.get(kind);
         if (entry == null) {
-            return new Found.Refusal("nothing of kind '" + kind + "' here");
+            return new Found.Refusal(UnknownKindException.reason(kind));
         }
         if (!entry.allowed.test(peer)) {
             return new Found.Refusal(peer + " may not use '" + kind + "' here");

@@ -32,6 +32,7 @@ public final class Links implements AutoCloseable {
     private final List<LinkListener> listeners = new CopyOnWriteArrayList<>();
     private final Map<String, LinkConnection> standing = new ConcurrentHashMap<>();
     private final Map<String, String> refusals = new ConcurrentHashMap<>(); // by peer
+    private final BulkStreams bulk;
     private final LinkClock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -46,9 +47,14 @@ public final class Links implements AutoCloseable {
         this.identity = identity;
         this.services = services;
         this.settings = settings;
+        this.bulk = new BulkStreams(identity);
         identity.revocation().listen(refusing);
-        this.clock = new LinkClock(
-                "links", settings.liveness(), () -> standing.values().forEach(LinkConnection::tick));
+        this.clock = new LinkClock("links", settings.liveness(), this::tick);
+    }
+
+    private void tick() {
+        standing.values().forEach(LinkConnection::tick);
+        bulk.tick(standing::containsKey);
     }
 
     /// Sets to whom links are kept from now on: those to others are ended. An address with a host name is looked
@@ -107,13 +113,31 @@ public final class Links implements AutoCloseable {
     ///
     /// @throws IOException if it does not stand within the deadline
     public Link await(String peer, Duration deadline) throws IOException {
+        return awaitConnection(peer, deadline);
+    }
+
+    /// Opens a stream from this node to another on a connection of its own, so that a large transfer neither delays
+    /// heartbeats and sessions nor is limited by their small windows. With a peer of an older release it is an
+    /// ordinary stream. Listeners hear nothing of it.
+    ///
+    /// One thread may read while another writes. Writes are not buffered. Closing delivers what was written, unless
+    /// another thread is in a read or write: then the connection is dropped.
+    ///
+    /// @throws UnknownKindException if the peer has no such service; with an older peer, a read or write throws it
+    /// @throws IOException if the peer refuses, or its link is not up within the connect timeout
+    public LinkStream openBulk(String peer, Opening opening) throws IOException {
+        LinkConnection link = awaitConnection(peer, settings.connectTimeout());
+        return link.offersBulk() ? bulk.open(peer, link.address(), opening, settings) : link.open(opening);
+    }
+
+    private LinkConnection awaitConnection(String peer, Duration deadline) throws IOException {
         long left = deadline.toNanos();
         lock.lock();
         try {
             while (true) {
-                Optional<Link> link = link(peer);
-                if (link.isPresent()) {
-                    return link.get();
+                LinkConnection link = standing.get(peer);
+                if (link != null && link.up()) {
+                    return link;
                 }
                 if (left <= 0 || closed) {
                     throw new IOException("no link to " + peer + " within " + deadline.toMillis() + " ms");
@@ -154,6 +178,7 @@ public final class Links implements AutoCloseable {
     }
 
     private void endRevoked() {
+        bulk.endRevoked();
         standing.forEach(
                 (peer, link) -> identity.revocation().reason(link.certificate()).ifPresent(reason -> {
                     log.warn("Ending the link to {}: {}", peer, reason);
@@ -179,6 +204,7 @@ public final class Links implements AutoCloseable {
             lock.unlock();
         }
         identity.revocation().leave(refusing);
+        bulk.close();
         clock.close();
         LinkClock.closeAll(standing.values(), "the process ends");
     }

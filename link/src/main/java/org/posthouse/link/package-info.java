@@ -16,5 +16,5 @@
 /// silent peer is given up after two seconds; a pause of this process is not taken for silence of the others.
 ///
 /// Read first: [Link], [Links] and [LinkServer], then [LinkConnection], where it happens. A client's session travels
-/// as [ClientInput] and [SessionUpdate].
+/// as [ClientInput] and [SessionUpdate]. Large transfers between nodes have their own connections ([Links#openBulk]).
 package org.posthouse.link;
