@@ -193,6 +193,18 @@ public final class ImapClient implements AutoCloseable {
         return uid.find() ? OptionalLong.of(Long.parseLong(uid.group(1))) : OptionalLong.empty();
     }
 
+    /// APPEND of several messages (RFC 3502). Needs LITERAL+.
+    public void appendAll(String mailbox, List<byte[]> messages) throws IOException {
+        String tag = begin("APPEND to " + mailbox);
+        socket.write(tag + " APPEND " + quoted(mailbox));
+        for (byte[] message : messages) {
+            socket.write(" {" + message.length + "+}\r\n");
+            socket.write(message);
+        }
+        socket.write("\r\n");
+        var _ = complete("APPEND to " + mailbox, tag, _ -> {});
+    }
+
     /// FETCH or UID FETCH; each FETCH answer is handed over as it arrives.
     ///
     /// @param set sequence numbers, or with `byUid` UIDs, as in `1:*`

@@ -12,7 +12,6 @@ import java.util.Optional;
 /// reads of what is cached go on, and whatever writes waits in the kernel, out of reach of any signal. Needs root.
 final class LoopDisk implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    private static final long BYTES = 2L << 30;
     private static final String BALLAST = "ballast";
     private static final String CRUMBS = "crumbs";
 
@@ -34,7 +33,7 @@ final class LoopDisk implements AutoCloseable {
     static Optional<String> missing(Path in) throws IOException {
         Path image = in.resolve("probe-" + ProcessHandle.current().pid() + ".image");
         Path folder = Files.createTempDirectory(in, "probe");
-        try (LoopDisk disk = mounted(image, folder)) {
+        try (LoopDisk disk = mounted(image, folder, MachineSize.SMALL.diskBytes())) {
             disk.hang();
             disk.goOn();
             return Optional.empty();
@@ -48,10 +47,14 @@ final class LoopDisk implements AutoCloseable {
     }
 
     /// Makes one and mounts it on this empty folder.
-    static LoopDisk mounted(Path image, Path folder) throws IOException {
-        run("truncate", "-s", Long.toString(BYTES), image.toString());
+    static LoopDisk mounted(Path image, Path folder, long bytes) throws IOException {
+        run("truncate", "-s", Long.toString(bytes), image.toString());
         run("mkfs.ext4", "-q", "-m", "0", image.toString());
         mount(image, folder);
+        if (bytes > MachineSize.SMALL.diskBytes()) {
+            // Otherwise each block is cached twice. Not every file system under the image supports it.
+            run("sh", "-c", "losetup --direct-io=on \"$(findmnt -no SOURCE \"$1\")\" || true", "sh", folder.toString());
+        }
         Files.delete(folder.resolve("lost+found"));
         return new LoopDisk(image, folder);
     }

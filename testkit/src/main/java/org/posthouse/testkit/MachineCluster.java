@@ -34,21 +34,12 @@ public final class MachineCluster extends RunningCluster {
     private static final Pattern TOKEN = Pattern.compile("posthouse1\\.\\S+");
     private static final int FRONT_ENDS = 2;
     private static final int USERS_EACH = 2;
-    /// As small as a sample cluster's: they share one machine after all.
-    private static final String SMALL =
-            "-Xmx256m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:G1HeapRegionSize=1m"
-                    + " -XX:ParallelGCThreads=2 -XX:ConcGCThreads=1";
-
-    /// As for a sample cluster: for example what Ratis is to log.
-    private static final String EXTRA = Optional.ofNullable(System.getenv("POSTHOUSE_NODE_JAVA_OPTS"))
-            .map(" "::concat)
-            .orElse("");
-
     private final int nodes;
     private final int virtualServers;
     private final MachineNetwork network;
     private final int frontEndsHere;
     private final Set<Own> own;
+    private final MachineSize size;
     private final Map<String, LoopDisk> disks = new TreeMap<>();
     private final Map<String, ProcessHandle> running = new ConcurrentSkipListMap<>();
     private final List<Host> hosts = new ArrayList<>();
@@ -77,9 +68,11 @@ public final class MachineCluster extends RunningCluster {
         }
     }
 
-    private MachineCluster(Path root, Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own)
+    private MachineCluster(
+            Path root, Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own, MachineSize size)
             throws IOException {
-        super(root, folder, Map.of("POSTHOUSE_JAVA_OPTS", SMALL));
+        super(root, folder, Map.of("POSTHOUSE_JAVA_OPTS", MachineSize.SMALL.javaOptions()));
+        this.size = size;
         this.network = new MachineNetwork();
         this.frontEndsHere = frontEndsHere;
         this.own = Set.copyOf(own);
@@ -119,7 +112,13 @@ public final class MachineCluster extends RunningCluster {
     /// @param ownDisks whether [#hangDisk] and [#fillDisk] are to be possible
     public static MachineCluster start(Path folder, int nodes, int virtualServers, boolean ownDisks)
             throws IOException {
-        return start(folder, nodes, virtualServers, FRONT_ENDS, ownDisks ? Set.of(Own.DISK) : Set.of());
+        return start(
+                folder, nodes, virtualServers, FRONT_ENDS, ownDisks ? Set.of(Own.DISK) : Set.of(), MachineSize.SMALL);
+    }
+
+    /// The same with three nodes on disks of their own, one virtual server and one front end.
+    public static MachineCluster start(Path folder, MachineSize size) throws IOException {
+        return start(folder, 3, 1, 1, Set.of(Own.DISK), size);
     }
 
     /// Makes and starts one with one virtual server and no front end yet: see [#addFrontEnd]. One node will do.
@@ -132,15 +131,16 @@ public final class MachineCluster extends RunningCluster {
     /// The same with more.
     public static MachineCluster startWithoutFrontEnds(Path folder, int nodes, int virtualServers, Set<Own> own)
             throws IOException {
-        return start(folder, nodes, virtualServers, 0, own);
+        return start(folder, nodes, virtualServers, 0, own, MachineSize.SMALL);
     }
 
-    private static MachineCluster start(Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own)
+    private static MachineCluster start(
+            Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own, MachineSize size)
             throws IOException {
         Path root = launcher().orElseThrow(() -> new IOException(missing().orElseThrow()));
         Files.createDirectories(folder);
         MachineCluster cluster =
-                new MachineCluster(root, folder.toRealPath(), nodes, virtualServers, frontEndsHere, own);
+                new MachineCluster(root, folder.toRealPath(), nodes, virtualServers, frontEndsHere, own, size);
         cluster.endsWithThisProcess();
         try {
             cluster.make();
@@ -159,7 +159,7 @@ public final class MachineCluster extends RunningCluster {
             network.connect(name);
             if (own.contains(Own.DISK)) {
                 Files.createDirectory(machine(name));
-                disks.put(name, LoopDisk.mounted(folder.resolve(name + ".image"), machine(name)));
+                disks.put(name, LoopDisk.mounted(folder.resolve(name + ".image"), machine(name), size.diskBytes()));
             }
         }
         List<String> servers =
@@ -232,7 +232,7 @@ public final class MachineCluster extends RunningCluster {
     }
 
     private void frontEnd(String name) throws IOException {
-        int base = FreePorts.base(List.of("127.0.0.1"), List.of(25, 143));
+        int base = FreePorts.base(List.of("127.0.0.1"), List.of(25, 143, 443));
         doors.add(new Door("127.0.0.1", base));
         joinFrontEnd(name, "localhost", "127.0.0.1", base);
         start(name, List.of(), running(name));
@@ -259,7 +259,7 @@ public final class MachineCluster extends RunningCluster {
                         "--submission-port",
                         base == 0 ? "587" : "0",
                         "--https-port",
-                        "0",
+                        size.https() ? Integer.toString(base + 443) : "0",
                         "--imaps-port",
                         "0"));
     }
@@ -286,7 +286,7 @@ public final class MachineCluster extends RunningCluster {
         startFrontEnd(name);
     }
 
-    /// Starts one that does not run, on its own machine.
+    /// Starts one that does not run.
     public void startFrontEnd(String name) throws IOException {
         startOn(name, running(name));
     }
@@ -345,7 +345,7 @@ public final class MachineCluster extends RunningCluster {
         String validity = Optional.ofNullable(System.getProperty(CERTIFICATE_SECONDS))
                 .map(seconds -> " -D" + CERTIFICATE_SECONDS + "=" + seconds)
                 .orElse("");
-        builder.environment().put("POSTHOUSE_JAVA_OPTS", SMALL + validity + EXTRA);
+        builder.environment().put("POSTHOUSE_JAVA_OPTS", size.javaOptions() + validity + MachineSize.EXTRA);
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", folder.toString());
         running.put(name, builder.start().toHandle());
     }
@@ -359,7 +359,7 @@ public final class MachineCluster extends RunningCluster {
 
     private void startOn(String machine, List<String> arguments) throws IOException {
         // Each of these programs becomes the next one, so the process is the node's own.
-        List<String> before = new ArrayList<>(network.enter(machine));
+        List<String> before = new ArrayList<>(network.has(machine) ? network.enter(machine) : List.of());
         if (own.contains(Own.CLOCK)) {
             before.addAll(clock(machine).enter());
             Optional.ofNullable(running.get(machine)).ifPresent(OwnClock::cleanUpAfter);
@@ -515,6 +515,11 @@ public final class MachineCluster extends RunningCluster {
     /// @param number up to 50
     public String spareAddress(int number) {
         return network.spareAddress(number);
+    }
+
+    /// A machine's network link, to count its bytes or to delay it.
+    public MachineLink link(String machine) {
+        return new MachineLink(network, machine);
     }
 
     /// Addresses that a machine has now, as `ip` shows them.

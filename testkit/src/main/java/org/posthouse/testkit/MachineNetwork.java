@@ -2,6 +2,8 @@ package org.posthouse.testkit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ final class MachineNetwork {
 
     /// Adds a machine, unless it is there.
     void connect(String machine) throws IOException {
-        if (machines.contains(machine)) {
+        if (has(machine)) {
             return;
         }
         String namespace = namespace(machine);
@@ -37,6 +39,14 @@ final class MachineNetwork {
         var _ = ip("-n", namespace, "addr", "add", address(machine) + "/24", "dev", "eth0");
         var _ = ip("-n", namespace, "link", "set", "eth0", "up");
         var _ = ip("-n", namespace, "link", "set", "lo", "up");
+    }
+
+    boolean has(String machine) {
+        return machines.contains(machine);
+    }
+
+    String bridge() {
+        return bridge.name();
     }
 
     /// What a command begins with to run on a machine.
@@ -74,24 +84,36 @@ final class MachineNetwork {
         return ip("-n", namespace(machine), "-o", "-4", "addr", "show", "dev", "eth0");
     }
 
-    private String namespace(String machine) {
+    String namespace(String machine) {
         return bridge.name() + "-" + machine;
     }
 
-    private String port(String machine) {
+    String port(String machine) {
         return bridge.name() + machine;
+    }
+
+    static String delayBridge(String port) {
+        return port + "d";
+    }
+
+    /// Removes the bridge of a port's [DelayLine], if any. Unlike the taps, it would outlive this process.
+    static void removeDelayBridge(String port) {
+        if (Files.exists(Path.of("/sys/class/net", delayBridge(port)))) {
+            quietly("link", "delete", delayBridge(port));
+        }
     }
 
     /// Takes the namespaces and the bridge away. The ports first: with their namespaces they would go only some time
     /// later, when the next network may want their names.
     void remove() {
+        machines.forEach(machine -> removeDelayBridge(port(machine)));
         machines.forEach(machine -> quietly("link", "delete", port(machine)));
         machines.forEach(machine -> quietly("netns", "delete", namespace(machine)));
         quietly("link", "delete", bridge.name());
     }
 
     /// What was not made cannot be taken away.
-    private static void quietly(String... arguments) {
+    static void quietly(String... arguments) {
         try {
             var _ = ip(arguments);
         } catch (IOException e) {

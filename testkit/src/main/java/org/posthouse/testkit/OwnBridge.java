@@ -39,7 +39,8 @@ record OwnBridge(String name, String network) {
             throw e;
         }
         var _ = MachineNetwork.ip("addr", "add", network + "1/24", "dev", name);
-        var _ = MachineNetwork.ip("link", "set", name, "up");
+        // Without a fixed MAC address it would take its ports' lowest, which changes as they come and go.
+        var _ = MachineNetwork.ip("link", "set", name, "address", "02:00:00:00:00:01", "up");
         return true;
     }
 }
