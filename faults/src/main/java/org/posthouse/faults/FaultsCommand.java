@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
             SharedOwner.class,
             Demo.class,
             Failover.class,
+            SizeBench.class,
             PublicAddressLoss.class,
             Pacemaker.class,
             RealClients.class,

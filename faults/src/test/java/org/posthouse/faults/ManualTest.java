@@ -57,7 +57,9 @@ class ManualTest {
             for (List<String> words : page.commands()) {
                 String line = String.join(" ", words);
                 try {
-                    if (line.startsWith("faults") || line.startsWith("bench failover")) {
+                    if (line.startsWith("faults")
+                            || line.startsWith("bench failover")
+                            || line.startsWith("bench size")) {
                         faults.parseArgs(words.stream().skip(1).toArray(String[]::new));
                     } else {
                         (line.startsWith("demo") ? faults : posthouse).parseArgs(words.toArray(String[]::new));
