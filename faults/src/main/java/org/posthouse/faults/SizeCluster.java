@@ -27,8 +27,9 @@ import org.posthouse.testkit.RunningCluster;
 final class SizeCluster {
     static final List<String> NODES = List.of("n1", "n2", "n3");
 
-    /// The heap of a machine with 8 GB. Nodes warm up sooner than usual, since each failover waits for that.
-    static final String JAVA_OPTIONS = "-Xmx2g -Dposthouse.warm-up.after=3";
+    /// The heap of a machine with 8 GB. Nodes warm up sooner than usual, since each failover waits for that. They
+    /// keep their priority, or they would starve the clients and the delay line that measure them.
+    static final String JAVA_OPTIONS = "-Xmx2g -Dposthouse.warm-up.after=3 -Dposthouse.priority.keep=true";
 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration WARM_LIMIT = Duration.ofSeconds(40);
@@ -133,7 +134,7 @@ final class SizeCluster {
 
     /// The owner, once the cluster would survive its loss.
     String owner() throws IOException {
-        return machines.awaitSafe(limit).virtualServers().getFirst().owner();
+        return awaitSafe().virtualServers().getFirst().owner();
     }
 
     /// A node that is neither the owner nor the operator's machine.
@@ -190,7 +191,18 @@ final class SizeCluster {
         if (!Processes.alive(machines.pid("f1"))) {
             machines.startFrontEnd("f1");
         }
-        var _ = machines.awaitSafe(limit);
+        var _ = awaitSafe();
+    }
+
+    /// Waits until all processes are up and the loss of the owner would be survived.
+    ClusterStatus awaitSafe() throws IOException {
+        return machines.await(
+                "the cluster is safe",
+                Campaign.SAFE_LIMIT,
+                status -> status.online()
+                        && status.safe()
+                        && status.frontEnds().stream()
+                                .anyMatch(each -> each.state().equals("up")));
     }
 
     /// The mount point of a node's disk.

@@ -58,7 +58,7 @@ final class SizeCopies {
         SizeCluster.sampling(() -> peak.accumulateAndGet(cluster.usedBytes(node), Math::max), () -> {
             cluster.machines.startNode(node);
             cluster.awaitApplied(node, index);
-            var _ = cluster.machines.awaitSafe(cluster.limit);
+            var _ = cluster.awaitSafe();
         });
         double network = (double) (link.bytes() - sentBefore);
         double disk = (double) (peak.get() - usedBefore);

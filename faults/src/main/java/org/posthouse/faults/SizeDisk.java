@@ -84,8 +84,9 @@ final class SizeDisk {
 
     /// The smallest share of its folder that any node gives back to the file system.
     static void spaceBack(SizeCluster cluster, Column column) throws IOException {
-        var _ = cluster.machines.awaitSafe(cluster.limit);
+        var _ = cluster.awaitSafe();
         cluster.set("undelete-days", "0");
+        cluster.set("vs1/attendant/expunged-minutes", "0");
         List<DoubleSupplier> shares = new ArrayList<>();
         for (String node : SizeCluster.NODES) {
             long own = usage(cluster.disk(node)).total();

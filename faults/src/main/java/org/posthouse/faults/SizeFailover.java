@@ -54,8 +54,6 @@ final class SizeFailover {
                 cluster.kill(node);
             }
             cluster.recover();
-            var _ = cluster.machines.await("the front end is up", cluster.limit, status -> status.frontEnds().stream()
-                    .anyMatch(each -> each.state().equals("up")));
             for (int round = 1; round <= rounds; round++) {
                 failover.round(round);
             }

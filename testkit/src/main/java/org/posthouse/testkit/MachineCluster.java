@@ -346,7 +346,9 @@ public final class MachineCluster extends RunningCluster {
                 .map(seconds -> " -D" + CERTIFICATE_SECONDS + "=" + seconds)
                 .orElse("");
         builder.environment().put("POSTHOUSE_JAVA_OPTS", size.javaOptions() + validity + MachineSize.EXTRA);
-        builder.environment().put("ROCKSDB_SHAREDLIB_DIR", folder.toString());
+        // RocksDB unpacks its library under a fixed name, so nodes that start together need a folder each.
+        Path libraries = Files.createDirectories(folder.resolve(name + ".lib"));
+        builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
         running.put(name, builder.start().toHandle());
     }
 
