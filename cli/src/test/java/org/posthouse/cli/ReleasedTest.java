@@ -10,12 +10,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.agent.FormatHold;
 import org.posthouse.app.ClusterFolder;
 import org.posthouse.app.DetachedProcesses;
@@ -39,8 +48,12 @@ import org.posthouse.app.FrontEndSetup;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.app.NodeSetup;
 import org.posthouse.app.Reports;
+import org.posthouse.app.SampleCluster;
 import org.posthouse.app.Subprocess;
+import org.posthouse.certificates.MailPort;
+import org.posthouse.certificates.PortWatch;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.frontend.FrontEnd;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
@@ -51,20 +64,22 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// Folders of sample clusters that earlier releases wrote open with the whole program, and the first release's
-/// commands, options and JSON fields are still there. Certificates that have expired are renewed at the start, as
-/// those of 79f4dc9 are already. The nodes' ports are part of what is stored.
+/// Folders of sample clusters that earlier releases wrote open with the whole program, their backups restore, and
+/// their commands, options, routes and JSON fields are still there. Certificates that have expired are renewed at the
+/// start, as those of 79f4dc9 are already. The nodes' ports are part of what is stored.
 @Timeout(600)
 class ReleasedTest {
     private static final Path RELEASED =
             Path.of(System.getProperty("posthouse.root"), "cli/src/test/resources/released");
     private static final String FIRST = "05828d2";
+    private static final String SECOND = "7082c4de";
     private static final CommandLine POSTHOUSE = Main.commandLine();
 
     @TempDir
     private Path top;
 
     private final List<AutoCloseable> running = new ArrayList<>();
+    private FrontEnd frontEnd;
     private InetSocketAddress imap;
     private InetSocketAddress https;
 
@@ -141,6 +156,111 @@ class ReleasedTest {
         assertMail(commit);
         assertThat(Typed.on(POSTHOUSE, folder.dir(), "folder list --json").done())
                 .contains("firm.talk", "talk@example.org", "author");
+        assertJmap(commit);
+    }
+
+    @Test
+    void theSecondReleaseOpensInPlaceAndContinuesItsBackup() throws Exception {
+        ClusterFolder folder = unpack(SECOND);
+        Map<Object, Long> before = segmentSizes(folder);
+        FormatHold.write(folder.process("n1"), 13);
+        ClusterControl control = start(folder);
+        assertMail(SECOND);
+        Typed.on(POSTHOUSE, folder.dir(), "upgrade --finish").done();
+        assertThat(control.image().featureLevel()).isEqualTo(ClusterImage.FEATURE_LEVEL);
+        assertMail(SECOND);
+        assertJmap(SECOND);
+
+        Typed.on(POSTHOUSE, folder.dir(), "backup setup --to " + backupAndKey()).done();
+        Typed.on(POSTHOUSE, folder.dir(), "backup run").done();
+        JsonNode points = Reports.JSON
+                .readTree(
+                        Typed.on(POSTHOUSE, folder.dir(), "backup list --json").done())
+                .get("points");
+        assertThat(points).hasSize(2);
+        assertThat(points.at("/1/messages")).isEqualTo(points.at("/0/messages"));
+        // Only the queued message is stored again.
+        assertThat(mailPackSize(points.get(1))).isLessThan(mailPackSize(points.get(0)) / 2);
+        Typed.on(POSTHOUSE, folder.dir(), "backup drill").done();
+        Typed.on(POSTHOUSE, folder.dir(), "backup check").done();
+        assertApi(folder);
+
+        Map<Object, Long> after = segmentSizes(folder);
+        assertThat(after.keySet()).containsAll(before.keySet());
+        assertThat(after.values().stream().reduce(0L, Long::sum))
+                .isLessThan(before.values().stream().reduce(0L, Long::sum) * 11 / 10);
+    }
+
+    @Test
+    void aBackupOfTheSecondReleaseRestoresIntoANewCluster() throws Exception {
+        int port = unpack(SECOND).sample().basePort();
+        ClusterFolder folder = ClusterFolder.create(
+                top.resolve("new"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
+        ClusterControl control = start(folder);
+        control.await(Wait.PATIENCE, "the start", ClusterStatusCommand::well);
+        Typed.on(POSTHOUSE, folder.dir(), "restore cluster --from " + backupAndKey())
+                .done();
+        // A restore raises UIDVALIDITY.
+        assertMail(SECOND, "/messages");
+        assertThat(Typed.on(POSTHOUSE, folder.dir(), "folder list --json").done())
+                .contains("firm.talk", "talk@example.org", "author");
+    }
+
+    private long mailPackSize(JsonNode point) throws IOException {
+        return Files.size(top.resolve("backup/packs/" + point.get("id").asText() + "/mail-1.tar.gz.age"));
+    }
+
+    private String backupAndKey() {
+        return top.resolve("backup") + " --key-file " + top.resolve("backup.key");
+    }
+
+    /// By inode, so that hard links count once.
+    private static Map<Object, Long> segmentSizes(ClusterFolder folder) throws IOException {
+        Map<Object, Long> sizes = new HashMap<>();
+        Files.walkFileTree(folder.dir(), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (file.toString().endsWith(".seg")) {
+                    sizes.put(attributes.fileKey(), attributes.size());
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            }
+        });
+        return sizes;
+    }
+
+    /// The fields of `openapi.json` are the routes, with their methods, arguments and status codes.
+    private void assertApi(ClusterFolder folder) throws IOException {
+        String token = Stream.of(Typed.on(POSTHOUSE, folder.dir(), "token create test --scope cluster")
+                        .done()
+                        .split("\\s+"))
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow();
+        // Only a front end in a process of its own reports its certificates unasked.
+        new PortWatch(frontEnd.settings().tls(), frontEnd.settings().balancers(), InstantSource.system())
+                .report(List.of(new MailPort("f1", "imap", imap)), frontEnd.nodes());
+        for (var answer :
+                Reports.JSON.readTree(top.resolve("api.json").toFile()).properties()) {
+            Set<String> missing = new TreeSet<>();
+            addFields("", answer.getValue(), missing);
+            Wait.until(
+                    "all fields of " + answer.getKey(),
+                    () -> {
+                        Set<String> fields = new TreeSet<>();
+                        addFields("", request("GET", answer.getKey(), "Bearer " + token, new byte[0]), fields);
+                        missing.removeIf(field -> fields.contains(field.replace("=null", "")));
+                        return missing.isEmpty();
+                    },
+                    () -> "no " + missing);
+        }
+    }
+
+    private void assertJmap(String commit) throws IOException {
         for (JsonNode call :
                 Reports.JSON.readTree(RELEASED.resolve(commit + ".jmap").toFile())) {
             assertThat(jmap(call.get("request")).at("/methodResponses/0/1/list"))
@@ -150,9 +270,10 @@ class ReleasedTest {
     }
 
     /// A line has a command, its least and most parameters, and its options: `=` takes a value, `!` is required.
-    @Test
-    void commandsAndOptionsAreStillThere() throws IOException {
-        for (String line : Files.readAllLines(RELEASED.resolve(FIRST + ".commands"))) {
+    @ParameterizedTest
+    @ValueSource(strings = {FIRST, SECOND})
+    void commandsAndOptionsAreStillThere(String commit) throws IOException {
+        for (String line : Files.readAllLines(RELEASED.resolve(commit + ".commands"))) {
             String[] parts = line.split(":", -1);
             CommandLine command = POSTHOUSE;
             for (String word : parts[0].split(" ")) {
@@ -188,6 +309,10 @@ class ReleasedTest {
 
     private static void addFields(String path, JsonNode value, Set<String> fields) {
         fields.add(path + "=" + value.getNodeType().name().toLowerCase(Locale.ROOT));
+        fields.add(path);
+        if (path.endsWith(".parameters[]")) {
+            fields.add(path + "?" + value.get("name") + value.at("/schema/type"));
+        }
         if (value.isArray()) {
             value.forEach(item -> addFields(path + "[]", item, fields));
         }
@@ -209,19 +334,24 @@ class ReleasedTest {
                             SetupNetwork.obstacle(setup.address(), at.getPort()).isEmpty()));
             running.add(NodeProcess.start(setup, RemoteCommands::new));
         }
-        imap = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
-        https = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
+        TreeMap<Port, InetSocketAddress> ports = new TreeMap<>();
+        for (Port port : Port.values()) {
+            ports.put(port, new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one()));
+        }
+        imap = ports.get(Port.IMAP);
+        https = ports.get(Port.HTTPS);
         FrontEndSetup f1 = folder.frontEnd("f1");
-        running.add(FrontEndProcess.start(new FrontEndSetup(
+        frontEnd = FrontEndProcess.start(new FrontEndSetup(
                 f1.name(),
                 f1.folder(),
                 f1.authority(),
                 f1.nodes(),
-                new TreeMap<>(Map.of(Port.IMAP, imap, Port.HTTPS, https)),
+                ports,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 f1.hostName(),
                 f1.domain(),
-                true)));
+                true));
+        running.add(frontEnd);
         for (String name : folder.processes()) {
             DetachedProcesses.note(folder.process(name), ProcessHandle.current());
         }
@@ -233,14 +363,19 @@ class ReleasedTest {
     }
 
     private void assertMail(String commit) throws Exception {
+        assertMail(commit, "");
+    }
+
+    /// @param pointer the part of each mailbox to compare
+    private void assertMail(String commit, String pointer) throws Exception {
         JsonNode users =
                 Reports.JSON.readTree(RELEASED.resolve(commit + ".json").toFile());
         for (var user : users.properties()) {
             try (ImapClient client = ImapClient.login(imap, user.getKey(), "secret", Wait.PATIENCE)) {
                 for (var box : user.getValue().get("boxes").properties()) {
-                    assertThat(mailbox(client, box.getKey()))
+                    assertThat(mailbox(client, box.getKey()).at(pointer))
                             .as(user.getKey() + " " + box.getKey())
-                            .isEqualTo(box.getValue());
+                            .isEqualTo(box.getValue().at(pointer));
                 }
                 assertThat(client.command("LSUB \"\" *"))
                         .filteredOn(response -> response.text().contains("LSUB ("))
@@ -251,16 +386,16 @@ class ReleasedTest {
 
     private JsonNode jmap(JsonNode request) throws IOException {
         String login = Base64.getEncoder().encodeToString("user1@example.org:secret".getBytes(UTF_8));
-        Map<String, String> headers = Map.of("Authorization", "Basic " + login, "Content-Type", "application/json");
+        return request("POST", "/jmap/api", "Basic " + login, Reports.JSON.writeValueAsBytes(request));
+    }
+
+    private JsonNode request(String method, String path, String authorization, byte[] body) throws IOException {
+        Map<String, String> headers = Map.of("Authorization", authorization, "Content-Type", "application/json");
         try (Socket socket =
                 ServerTrust.unchecked().getSocketFactory().createSocket(https.getAddress(), https.getPort())) {
             socket.setSoTimeout((int) Wait.PATIENCE.toMillis());
             return Reports.JSON.readTree(new HttpConnection(socket, 1 << 20)
-                    .send(
-                            "POST",
-                            URI.create("https://127.0.0.1/jmap/api"),
-                            headers,
-                            Reports.JSON.writeValueAsBytes(request))
+                    .send(method, URI.create("https://127.0.0.1" + path), headers, body)
                     .body());
         }
     }
