@@ -30,6 +30,9 @@ public record Facts(
     /// heartbeat of 150 ms and the way there leave open.
     public static final long CAUGHT_UP_ENTRIES = 1000;
 
+    /// More lag than load and a late heartbeat can explain.
+    private static final long FAR_BEHIND_ENTRIES = 10 * CAUGHT_UP_ENTRIES;
+
     public Facts {
         frontEnds = frontEnds == null ? Collections.emptySortedMap() : frontEnds; // there may be none
     }
@@ -252,6 +255,14 @@ public record Facts(
         return membership(group, replica.node(), replica.incarnation())
                 .map(Membership::failed)
                 .orElse(false);
+    }
+
+    /// Whether a node's replica is known to lag so much that catching up may take long.
+    boolean farBehind(String group, String node) {
+        long committed = leader(group).map(Membership::committed).orElse(0L);
+        return membership(group, node)
+                .filter(own -> committed - own.applied() > FAR_BEHIND_ENTRIES)
+                .isPresent();
     }
 
     /// Whether a replica's own applied index has come up to what the leader has committed. One that has applied

@@ -94,6 +94,7 @@ final class FailoverPlanner {
         return server.policy().preferredOwners().stream()
                 .filter(node -> server.policy().rank(node) < rank && Disks.well(draft.image(), node))
                 .filter(node -> OwnerPlanner.canTakeOver(draft.image(), draft.facts, server, node))
+                .filter(node -> !draft.facts.farBehind(server.name(), node))
                 .filter(node -> draft.now - draft.image().nodes().get(node).since() >= FAILBACK_AFTER_MILLIS)
                 .findFirst();
     }

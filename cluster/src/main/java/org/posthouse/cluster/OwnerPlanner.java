@@ -11,7 +11,7 @@ final class OwnerPlanner {
     /// A move whose target is permitted but does not open within this time has failed.
     static final long MOVE_MILLIS_MAX = 30_000;
 
-    /// A move whose replica is not made within this time has failed.
+    /// A move whose replica is neither made nor being filled after this time has failed.
     static final long MOVE_REPLICA_MILLIS_MAX = 15 * 60_000;
 
     private OwnerPlanner() {}
@@ -105,7 +105,9 @@ final class OwnerPlanner {
         return next(draft, server, node -> Disks.well(draft.image(), node)).or(() -> next(draft, server, _ -> true));
     }
 
-    private static Optional<String> next(Draft draft, VirtualServer server, Predicate<String> suits) {
+    private static Optional<String> next(Draft draft, VirtualServer server, Predicate<String> wanted) {
+        // Each attempt to hand over pauses writes, and one to a replica that is far behind fails.
+        Predicate<String> suits = wanted.and(node -> !draft.facts.farBehind(server.name(), node));
         return server.permission()
                 .heir()
                 .filter(node -> canTakeOver(draft.image(), draft.facts, server, node))
@@ -141,6 +143,10 @@ final class OwnerPlanner {
         Optional<String> heir = server.permission().heir();
         boolean able = heir.isPresent() && canTakeOver(draft.image(), draft.facts, server, heir.get());
         if (able && Disks.well(draft.image(), heir.get())) {
+            if (draft.facts.farBehind(name, heir.get())) {
+                next(draft, server, node -> Disks.well(draft.image(), node))
+                        .ifPresent(node -> draft.permit(name, owner, Optional.of(node), catchingUp(heir.get())));
+            }
             return;
         }
         Predicate<String> isBetter = node -> !able || Disks.well(draft.image(), node);
@@ -156,6 +162,10 @@ final class OwnerPlanner {
                 .ifPresent(node -> ReplicaPlanner.makeRoomAt(
                         draft, server, node, "its heir is to be there: no other replica's node has room"));
         dropHeirWithoutRoom(draft, name);
+    }
+
+    private static String catchingUp(String node) {
+        return node + " is still catching up";
     }
 
     /// An heir that is only away keeps the place: when it returns, nothing has to be planned anew.
@@ -237,14 +247,20 @@ final class OwnerPlanner {
             return;
         }
         if (!holds(draft.image(), draft.facts, server, target.name())) {
-            if (draft.now - move.since() > MOVE_REPLICA_MILLIS_MAX) {
+            boolean filling = Disks.well(draft.image(), target.name())
+                    && ReplicaPlanner.filling(draft.image(), target.name(), name);
+            if (!filling && draft.now - move.since() > MOVE_REPLICA_MILLIS_MAX) {
                 draft.add(new Event.MoveEnded(name, false, "no replica could be made on " + target.name()));
             } else {
                 ReplicaPlanner.makeRoomAt(draft, server, target.name(), "it is to move there");
             }
             return;
         }
-        if (!server.permission().permits(target.name())) {
+        if (draft.facts.farBehind(name, target.name())) {
+            if (draft.now - move.since() > MOVE_MILLIS_MAX) {
+                draft.add(new Event.MoveEnded(name, false, catchingUp(target.name())));
+            }
+        } else if (!server.permission().permits(target.name())) {
             draft.permit(
                     name, server.permission().owner(), Optional.of(target.name()), "it is to move to " + target.name());
         } else if (draft.now - Math.max(move.since(), server.permission().at()) > MOVE_MILLIS_MAX) {

@@ -14,6 +14,9 @@ final class ReplicaPlanner {
     /// A replica that is being filled is given up when its node has been down for so long.
     static final long NEWCOMER_LOST_AFTER_MILLIS = 10_000;
 
+    /// The longest wait for a node that went down during a long copy: time for a reboot.
+    private static final long RESUME_MILLIS_MAX = 15 * 60_000;
+
     private ReplicaPlanner() {}
 
     /// Takes changes under way as far as what is known allows.
@@ -57,7 +60,7 @@ final class ReplicaPlanner {
             return;
         }
         if (!Quorum.lives(draft.image(), draft.facts, group, added)) {
-            if (!mayReturn(draft, group, added)) {
+            if (!mayReturn(draft, group, added) && !mayResume(draft, group, change)) {
                 draft.add(new Event.ReplicaChangeAbandoned(
                         group, "node " + added.node() + " was lost before its replica was whole"));
             }
@@ -71,7 +74,7 @@ final class ReplicaPlanner {
             return;
         }
         Optional<Replica> needed = change.removed().stream()
-                .filter(old -> neededAgain(draft, group, old))
+                .filter(old -> neededAgain(draft, group, old) || recovered(draft, group, change, old))
                 .findFirst();
         if (needed.isPresent()) {
             draft.add(new Event.ReplicaChangeAbandoned(
@@ -172,6 +175,34 @@ final class ReplicaPlanner {
         return Quorum.whole(draft.image(), draft.facts, group, replica)
                 && !node.up()
                 && draft.now - node.since() < NEWCOMER_LOST_AFTER_MILLIS;
+    }
+
+    /// Whether a partial copy is kept for its node, which is down. Starting over would cost the time spent so far, so
+    /// that is how long it is kept, unless the virtual server needs another owner.
+    private static boolean mayResume(Draft draft, String group, ReplicaChange change) {
+        VirtualServer server = draft.virtualServer(group);
+        Node node = draft.image().nodes().get(change.filled().node());
+        return server != null
+                && Quorum.whole(draft.image(), draft.facts, group, change.filled())
+                && node.state() == NodeState.DOWN
+                && node.stays()
+                && server.move().isEmpty()
+                && OwnerPlanner.ownerAble(draft.image(), draft.facts, server)
+                && draft.now - node.since() < Math.min(node.since() - change.since(), RESUME_MILLIS_MAX);
+    }
+
+    /// Whether a replica that is replaced only because its node was down has caught up before its replacement.
+    private static boolean recovered(Draft draft, String group, ReplicaChange change, Replica old) {
+        return change.reason().equals(downForLong(old.node()))
+                && draft.facts.caughtUp(group, old)
+                && Quorum.lives(draft.image(), draft.facts, group, old)
+                && draft.image().nodes().get(old.node()).stays()
+                && draft.virtualServer(group).move().isEmpty()
+                && Survival.of(draft.image(), draft.facts, group).survives();
+    }
+
+    private static String downForLong(String node) {
+        return "node " + node + " has been down for long";
     }
 
     /// Whether a replica that was to be replaced is its owner's or heir's again, alive. In a move the heir has to go.
@@ -324,8 +355,7 @@ final class ReplicaPlanner {
                             Optional.of(replica),
                             outOfService
                                     ? "the disk of node " + node.name() + " has kept it out of service for long"
-                                    : "node " + node.name()
-                                            + (forLong ? " has been down for long" : " was written off"));
+                                    : forLong ? downForLong(node.name()) : "node " + node.name() + " was written off");
                 }
                 return;
             }

@@ -25,6 +25,9 @@ final class ModelGroup {
     OpenEpoch epoch = new OpenEpoch(0, 0);
     long openVersion;
 
+    /// A node that does not catch up once it is behind, as during a long copy.
+    String copying = "";
+
     ModelGroup(ModelCluster cluster, String name) {
         this.cluster = cluster;
         this.name = name;
@@ -127,7 +130,7 @@ final class ModelGroup {
             }
         }
         for (Seat seat : config) {
-            if (takesPart(seat) && !keepingUp.contains(seat)) {
+            if (takesPart(seat) && !keepingUp.contains(seat) && !seat.node().equals(copying)) {
                 // Those filled from nothing take a few steps.
                 ModelMember member = members.get(key(seat));
                 long behind = behind(seat);
