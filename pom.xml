@@ -55,6 +55,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>10.4.2</rocksdb.version>
+    <zstd.version>1.5.7-6</zstd.version>
     <lucene.version>10.6.0</lucene.version>
     <mime4j.version>0.8.13</mime4j.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -149,6 +150,7 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version><classifier>linux64</classifier></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

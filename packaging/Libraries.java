@@ -17,8 +17,8 @@ final class Libraries {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|dylib|jnilib)");
     private static final Pattern THIS_PLATFORM = Pattern.compile(
             switch (System.getProperty("os.arch")) {
-                case "amd64" -> ".*(linux64|x86_64)\\.so";
-                case "aarch64" -> ".*aarch_?64\\.so";
+                case "amd64" -> ".*(linux64|x86_64)\\.so|/linux/amd64/.*";
+                case "aarch64" -> ".*aarch_?64\\.so|/linux/aarch64/.*";
                 default -> throw new IllegalStateException("packages are built on amd64 or arm64");
             });
 
@@ -57,7 +57,7 @@ final class Libraries {
                     Path copy = licences.resolve(file.toString().replaceFirst("^/(META-INF/)?", ""));
                     Files.createDirectories(copy.getParent());
                     Files.copy(file, copy);
-                } else if (THIS_PLATFORM.matcher(name).matches()) {
+                } else if (THIS_PLATFORM.matcher(file.toString()).matches()) {
                     Files.move(file, bundle.resolve("runtime/lib", name));
                 } else if (NATIVE.matcher(name).matches()) {
                     Files.delete(file);

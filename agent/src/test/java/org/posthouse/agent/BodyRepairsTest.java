@@ -1,12 +1,10 @@
 package org.posthouse.agent;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,26 +37,18 @@ class BodyRepairsTest {
         }
     }
 
-    /// Turns one byte of the message over, wherever this node keeps it.
-    private static void rot(Path node, String subject) throws IOException {
-        byte[] wanted = subject.getBytes(UTF_8);
-        List<Path> segments;
-        try (Stream<Path> files = Files.walk(node.resolve("store"))) {
-            segments = files.filter(file -> file.toString().endsWith(".seg")).toList();
+    /// Flips a bit of the newest message on this node.
+    private static void rot(Path node) throws IOException {
+        Path segment;
+        try (Stream<Path> files = Files.list(node.resolve("store/vs1/segments"))) {
+            segment = files.max(Path::compareTo).orElseThrow();
         }
-        for (Path segment : segments) {
-            byte[] bytes = Files.readAllBytes(segment);
-            for (int at = 0; at + wanted.length <= bytes.length; at++) {
-                if (ByteBuffer.wrap(bytes, at, wanted.length).equals(ByteBuffer.wrap(wanted))) {
-                    try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-                        file.seek(at);
-                        file.write('?');
-                    }
-                    return;
-                }
-            }
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(file.length() - 1);
+            int last = file.read();
+            file.seek(file.length() - 1);
+            file.write(last ^ 1);
         }
-        throw new AssertionError("no segment of " + node + " has '" + subject + "': " + segments);
     }
 
     @Test
@@ -80,7 +70,7 @@ class BodyRepairsTest {
                 // Replicas that agree at one entry may not all have applied the next.
                 StorageGroup has = cluster.agents.get(node).group("vs1").orElseThrow();
                 cluster.await("the message on " + node, () -> reads(has, bodyId, whole));
-                rot(cluster.folder(node), "Subject: to-be-damaged");
+                rot(cluster.folder(node));
             }
             StorageGroup first =
                     cluster.agents.get(others.getFirst()).group("vs1").orElseThrow();

@@ -47,6 +47,7 @@ public class FloorsTest {
     private static final Map<String, List<String>> LIBRARIES = Map.ofEntries(
             Map.entry("org.apache.ratis", List.of("replication")),
             Map.entry("org.rocksdb", List.of("mailstore")),
+            Map.entry("com.github.luben", List.of("mailstore")),
             Map.entry("org.apache.lucene", List.of("fulltext")),
             Map.entry("org.bouncycastle", List.of("wire", "link", "directory", "mailauth")),
             Map.entry(

@@ -54,7 +54,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Registry.Unwritten.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 13;
+    public static final int FEATURE_LEVEL = 14;
+
+    /// From this level on bodies are compressed, and a replica that is behind copies only what it lacks.
+    public static final int LARGE_STORE_LEVEL = 14;
 
     /// From this level on there are public folders, news and web access.
     public static final int WEB_AND_NEWS_LEVEL = 13;

@@ -148,6 +148,14 @@ public enum MailProperty {
             "",
             new SettingType("a host name in ASCII", name -> SettingType.domain(name.toLowerCase(Locale.ROOT))),
             "The server that mail programs are told to use; if not set, the name that front ends greet with."),
+    COPY_MEGABYTES_PER_SECOND(
+            "100",
+            SettingType.word("a number from 0 (no limit) to 99999", "0|[1-9]\\d{0,4}"),
+            "The rate at which a node receives copies of replicas."),
+    CATCH_UP_LOG_MEGABYTES(
+            "1024",
+            SettingType.word("a number from 0 to 999999", "0|[1-9]\\d{0,5}"),
+            "How much log each replica keeps for one that is absent."),
     ;
 
     /// The feature level at which these can be read.
@@ -183,6 +191,9 @@ public enum MailProperty {
 
     /// The feature level from which on every node obeys it. New entries go to the end.
     int level() {
+        if (compareTo(CLIENT_HOST) > 0) {
+            return ClusterImage.LARGE_STORE_LEVEL;
+        }
         return compareTo(POP3) <= 0 ? LEVEL : compareTo(NOTIFY_LANGUAGE) <= 0 ? SCANNING_LEVEL : Registry.LEVEL;
     }
 

@@ -32,7 +32,7 @@ final class BodyRepair {
             try (InputStream bytes = Files.newInputStream(file)) {
                 do {
                     byte[] piece = bytes.readNBytes(Limits.INLINE_BYTES_MAX);
-                    places.add(segments.append(to, bodyId, offset, piece, Hashes.crc32c(piece)));
+                    places.add(segments.append(to, bodyId, offset, piece, Hashes.crc32c(piece), group.level()));
                     offset += piece.length;
                 } while (offset < row.length());
             } catch (IOException | RuntimeException e) {

@@ -2,7 +2,6 @@ package org.posthouse.mailstore;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,18 +131,17 @@ final class Compaction {
                             position);
                     return false;
                 }
-                Place from = new Place(number, position, record.length());
+                Place from = record.at(number, position);
                 byte[] key = Keys.place(record.bodyId(), record.offset());
                 if (isAt(key, from)) {
-                    byte[] bytes = segments.read(from, record.bodyId(), record.offset());
+                    byte[] bytes = segments.readRecord(from, record.bodyId(), record.offset());
                     if (bytes == null) {
                         group.settings()
                                 .corrupt()
                                 .accept(record.bodyId(), "its checksum is wrong in segment " + number);
                         return false;
                     }
-                    byte[] body = Arrays.copyOfRange(bytes, SegmentRecord.HEADER_BYTES, bytes.length);
-                    Place there = segments.append(to, record.bodyId(), record.offset(), body, record.crc32c());
+                    Place there = Segments.write(to, record, bytes, SegmentRecord.HEADER_BYTES);
                     moved.add(new Moved(key, from, there));
                 }
                 position += from.space();

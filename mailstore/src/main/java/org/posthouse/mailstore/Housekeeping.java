@@ -248,6 +248,11 @@ public final class Housekeeping implements AutoCloseable {
         }
     }
 
+    /// How far scrubbing is; returns at once.
+    public ScrubStatus scrub() {
+        return scrubber.status();
+    }
+
     /// How many times the scrubber has read everything.
     public long scrubRounds() {
         return scrubber.rounds();

@@ -10,7 +10,7 @@ final class Meta {
     /// The same with [#level] at its end.
     static final int FORMAT_WITH_LEVEL = 4;
     /// The highest level that this release can apply by.
-    static final int LEVEL = 5;
+    static final int LEVEL = 6;
     /// From here on there is room for 250 keywords, those that no message has are free again, no mail is refused for
     /// one, names of mailboxes may have wildcards, and users begin with more than INBOX.
     static final int LEVEL_OF_KEYWORDS = 2;
@@ -25,6 +25,13 @@ final class Meta {
 
     /// From this level on, what users delete becomes a [Deletion].
     static final int LEVEL_OF_UNDELETE = 5;
+
+    /// From this level on, bodies are compressed.
+    static final int LEVEL_OF_COMPRESSION = 6;
+
+    /// Set in the stored level from [#LEVEL_OF_COMPRESSION] on. Earlier releases ignore an unknown level and discard an
+    /// index of an unknown format, but fail to open one whose level overflows an int.
+    private static final long DOWNGRADE_GUARD = 1L << 32;
 
     // local
     Position applied = Position.START;
@@ -82,7 +89,7 @@ final class Meta {
         out.number(openVersion).number(closedVersion).flag(open);
         out.number(timeMillis).number(elapsedMillis).number(elapsedInEpoch);
         out.number(bodyNext).number(mailboxNext).number(uidValidityLast).number(sessions);
-        return level == 1 ? out : out.number(level);
+        return level == 1 ? out : out.number(level < LEVEL_OF_COMPRESSION ? level : DOWNGRADE_GUARD | level);
     }
 
     static Meta decode(byte[] value) {
@@ -113,7 +120,11 @@ final class Meta {
         meta.uidValidityLast = in.number();
         meta.sessions = in.number();
         if (format == FORMAT_WITH_LEVEL) {
-            meta.level = in.smallNumber();
+            meta.level = Math.toIntExact(in.number() & ~DOWNGRADE_GUARD);
+        }
+        if (meta.level > LEVEL) {
+            throw new IllegalStateException("the store has level " + meta.level + ", this release reads up to " + LEVEL
+                    + ": upgrade this node");
         }
         return meta;
     }

@@ -85,23 +85,30 @@ final class Rows {
     }
 
     /// Where some bytes of a body lie: the record's place in a segment, and how many bytes it holds.
-    record Place(int segment, long position, int length) {
+    ///
+    /// @param length uncompressed
+    /// @param storedLength less than `length` if it is compressed
+    record Place(int segment, long position, int length, int storedLength) {
         static Place decode(byte[] value) {
             ByteReader in = new ByteReader(value);
-            return new Place(in.smallNumber(), in.number(), in.smallNumber());
+            int segment = in.smallNumber();
+            long position = in.number();
+            int length = in.smallNumber();
+            return new Place(segment, position, length, in.atEnd() ? length : in.smallNumber());
         }
 
         byte[] encode() {
-            return new ByteWriter(16)
-                    .number(segment)
-                    .number(position)
-                    .number(length)
-                    .done();
+            ByteWriter out = new ByteWriter(16).number(segment).number(position).number(length);
+            return (compressed() ? out.number(storedLength) : out).done();
+        }
+
+        boolean compressed() {
+            return storedLength < length;
         }
 
         /// Bytes it takes in the segment, header included.
         long space() {
-            return SegmentRecord.HEADER_BYTES + (long) length;
+            return SegmentRecord.HEADER_BYTES + (long) storedLength;
         }
     }
 

@@ -14,6 +14,7 @@ final class Scrubber {
     private int segment;
     private long position;
     private long rounds;
+    private volatile ScrubStatus status = new ScrubStatus(0, 0, 0);
 
     Scrubber(StorageGroup group) {
         this.group = group;
@@ -22,6 +23,10 @@ final class Scrubber {
     /// How many times everything has been read.
     long rounds() {
         return rounds;
+    }
+
+    ScrubStatus status() {
+        return status;
     }
 
     /// Goes on for about so many bytes; at the end of a round the index is read too, whole.
@@ -36,6 +41,7 @@ final class Scrubber {
                     segment = 0;
                     position = 0;
                     rounds++;
+                    status = new ScrubStatus(System.currentTimeMillis(), 0, status.doneBytes());
                     return;
                 }
                 left -= scrub(next.segment(), next.position(), left);
@@ -55,7 +61,7 @@ final class Scrubber {
             if (start >= Rows.SegmentRow.decode(value).length()) {
                 return true;
             }
-            found[0] = new Place(number, start, 0);
+            found[0] = new Place(number, start, 0, 0);
             return false;
         });
         return found[0];
@@ -75,7 +81,7 @@ final class Scrubber {
                     at = end;
                     break;
                 }
-                Place place = new Place(number, at, record.length());
+                Place place = record.at(number, at);
                 byte[] value = group.index().get(Keys.place(record.bodyId(), record.offset()));
                 boolean alive = value != null && Place.decode(value).equals(place);
                 if (alive && segments.read(place, record.bodyId(), record.offset()) == null) {
@@ -88,6 +94,8 @@ final class Scrubber {
         }
         segment = number;
         position = at;
+        long done = status.doneBytes() + at - from;
+        status = new ScrubStatus(status.lastPassMillis(), done, Math.max(done, status.totalBytes()));
         return at - from;
     }
 

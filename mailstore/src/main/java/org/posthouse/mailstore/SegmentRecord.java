@@ -2,27 +2,62 @@ package org.posthouse.mailstore;
 
 import java.nio.ByteBuffer;
 
-/// The header of a record in a segment: magic number, body id, offset in the body, length, CRC-32C of the bytes
-/// that follow, CRC-32C of the header so far; big-endian.
-record SegmentRecord(long bodyId, long offset, int length, int crc32c) {
+/// The header of a record in a segment, big-endian: magic number, body id, stored length, offset in the body, length,
+/// CRC-32C of the stored bytes, CRC-32C of the header so far. Stored bytes that are fewer than the length are a zstd
+/// frame.
+///
+/// @param length of the piece, uncompressed
+/// @param legacy written before [Meta#LEVEL_OF_COMPRESSION]: never compressed, and 0 in place of the stored length
+record SegmentRecord(long bodyId, long offset, int length, int storedLength, int crc32c, boolean legacy) {
     static final int HEADER_BYTES = 32;
-    private static final int MAGIC = 0x50484231; // PHB1
+    private static final int MAGIC_LEGACY = 0x50484231; // PHB1
+    private static final int MAGIC = 0x50484232; // PHB2
 
     byte[] encode() {
         byte[] header = new byte[HEADER_BYTES];
         ByteBuffer out = ByteBuffer.wrap(header);
-        out.putInt(MAGIC).putLong(bodyId).putLong(offset).putInt(length).putInt(crc32c);
+        out.putInt(legacy ? MAGIC_LEGACY : MAGIC).putLong(bodyId).putInt(legacy ? 0 : storedLength);
+        out.putInt(Math.toIntExact(offset)).putInt(length).putInt(crc32c);
         out.putInt(Hashes.crc32c(header, 0, HEADER_BYTES - 4));
         return header;
     }
 
-    /// The header, or null if these bytes are none.
-    static SegmentRecord decode(byte[] header) {
-        ByteBuffer in = ByteBuffer.wrap(header);
-        if (in.getInt() != MAGIC) {
+    /// The header that these bytes start with, or null if there is none.
+    static SegmentRecord decode(byte[] bytes) {
+        return decode(bytes, 0);
+    }
+
+    /// The same at an offset.
+    static SegmentRecord decode(byte[] bytes, int at) {
+        if (bytes.length - at < HEADER_BYTES) {
             return null;
         }
-        SegmentRecord record = new SegmentRecord(in.getLong(), in.getLong(), in.getInt(), in.getInt());
-        return in.getInt() == Hashes.crc32c(header, 0, HEADER_BYTES - 4) && record.length >= 0 ? record : null;
+        ByteBuffer in = ByteBuffer.wrap(bytes, at, HEADER_BYTES);
+        int magic = in.getInt();
+        if (magic != MAGIC && magic != MAGIC_LEGACY) {
+            return null;
+        }
+        boolean legacy = magic == MAGIC_LEGACY;
+        long bodyId = in.getLong();
+        int stored = in.getInt();
+        int offset = in.getInt();
+        int length = in.getInt();
+        int crc32c = in.getInt();
+        return in.getInt() == Hashes.crc32c(bytes, at, HEADER_BYTES - 4) && stored >= 0 && stored <= length
+                ? new SegmentRecord(bodyId, offset, length, legacy ? length : stored, crc32c, legacy)
+                : null;
+    }
+
+    /// The header of a whole record, or null if its length or a checksum is wrong.
+    static SegmentRecord verify(byte[] record) {
+        SegmentRecord header = decode(record);
+        boolean intact = header != null
+                && header.storedLength == record.length - HEADER_BYTES
+                && header.crc32c == Hashes.crc32c(record, HEADER_BYTES, header.storedLength);
+        return intact ? header : null;
+    }
+
+    Rows.Place at(int segment, long position) {
+        return new Rows.Place(segment, position, length, storedLength);
     }
 }

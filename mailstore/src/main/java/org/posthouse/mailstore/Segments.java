@@ -7,9 +7,11 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,8 @@ final class Segments implements Closeable {
     private final List<Writing> unsynced = new ArrayList<>(); // under syncLock
     private final ReentrantLock filesLock = new ReentrantLock();
     private final LinkedHashMap<Integer, Reading> files = new LinkedHashMap<>(16, 0.75f, true); // under filesLock
+    private final List<Integer> deferred = new ArrayList<>(); // under filesLock
+    private int deferrals; // under filesLock
     private Writing open; // of the applying thread
 
     /// One closed segment, as it goes into its row.
@@ -50,6 +54,7 @@ final class Segments implements Closeable {
         final CRC32C crc = new CRC32C();
         volatile long length;
         volatile long synced; // bytes known to be on stable storage
+        private byte[] frame = {}; // of the writing thread
         private boolean named; // under syncLock: whether the folder knows it on disk
         private boolean finished; // under syncLock: nothing more will be written
 
@@ -78,7 +83,7 @@ final class Segments implements Closeable {
     }
 
     Path file(int number) {
-        return folder.resolve(String.format("%08x.seg", number));
+        return folder.resolve(HexFormat.of().toHexDigits(number) + ".seg");
     }
 
     /// The number that the next new segment gets.
@@ -104,8 +109,11 @@ final class Segments implements Closeable {
     }
 
     long lengthOnDisk(int number) throws IOException {
-        Path file = file(number);
-        return Files.exists(file) ? Files.size(file) : -1;
+        try {
+            return Files.size(file(number));
+        } catch (NoSuchFileException _) {
+            return -1;
+        }
     }
 
     /// Starts a new file. With `open` it becomes the one that [#append] writes to.
@@ -134,24 +142,55 @@ final class Segments implements Closeable {
     }
 
     /// Appends to the open segment, starting one if there is none.
-    Rows.Place append(long bodyId, long offset, byte[] bytes, int crc32c) throws IOException {
+    ///
+    /// @param level the store's, which decides the record's format
+    Rows.Place append(long bodyId, long offset, byte[] bytes, int crc32c, int level) throws IOException {
+        return append(open(), bodyId, offset, bytes, crc32c, level);
+    }
+
+    private Writing open() throws IOException {
         if (open == null) {
             open = begin();
         }
-        return append(open, bodyId, offset, bytes, crc32c);
+        return open;
     }
 
     /// Appends to a file that one is writing.
-    Rows.Place append(Writing to, long bodyId, long offset, byte[] bytes, int crc32c) throws IOException {
-        byte[] header = new SegmentRecord(bodyId, offset, bytes.length, crc32c).encode();
-        ByteBuffer[] record = {ByteBuffer.wrap(header), ByteBuffer.wrap(bytes)};
-        long left = header.length + (long) bytes.length;
+    Rows.Place append(Writing to, long bodyId, long offset, byte[] bytes, int crc32c, int level) throws IOException {
+        boolean legacy = level < Meta.LEVEL_OF_COMPRESSION;
+        if (!legacy) {
+            int bound = BodyCodec.bound(bytes.length);
+            if (to.frame.length < bound) {
+                to.frame = new byte[bound];
+            }
+            int stored = BodyCodec.compress(bytes, to.frame);
+            if (stored < bytes.length) {
+                int sum = Hashes.crc32c(to.frame, 0, stored);
+                return write(to, new SegmentRecord(bodyId, offset, bytes.length, stored, sum, false), to.frame, 0);
+            }
+        }
+        return write(to, new SegmentRecord(bodyId, offset, bytes.length, bytes.length, crc32c, legacy), bytes, 0);
+    }
+
+    /// Appends a record from [#readRecord] to the open segment, unchanged.
+    ///
+    /// @return null if it is damaged
+    Rows.Place appendRecord(byte[] record) throws IOException {
+        SegmentRecord header = SegmentRecord.verify(record);
+        return header == null ? null : write(open(), header, record, SegmentRecord.HEADER_BYTES);
+    }
+
+    /// Appends a header and its stored bytes, which start at `at`.
+    static Rows.Place write(Writing to, SegmentRecord header, byte[] stored, int at) throws IOException {
+        byte[] encoded = header.encode();
+        ByteBuffer[] record = {ByteBuffer.wrap(encoded), ByteBuffer.wrap(stored, at, header.storedLength())};
+        Rows.Place place = header.at(to.number, to.length);
+        long left = place.space();
         while (left > 0) {
             left -= to.channel.write(record);
         }
-        to.crc.update(header, 0, header.length);
-        to.crc.update(bytes, 0, bytes.length);
-        Rows.Place place = new Rows.Place(to.number, to.length, bytes.length);
+        to.crc.update(encoded, 0, encoded.length);
+        to.crc.update(stored, at, header.storedLength());
         to.length = place.position() + place.space();
         return place;
     }
@@ -319,21 +358,39 @@ final class Segments implements Closeable {
         }
     }
 
-    /// Reads a record from a pinned segment, in one piece, and checks it.
+    /// Reads a piece from a pinned segment, verifies and decompresses it.
     ///
-    /// @return the bytes behind a header of [SegmentRecord#HEADER_BYTES]; null if header or checksum are wrong, or
-    ///     the file ends early
+    /// @return the piece, starting at [SegmentRecord#HEADER_BYTES]; null if it is damaged
     byte[] read(Rows.Place place, long bodyId, long offset) throws IOException {
-        byte[] bytes = new byte[SegmentRecord.HEADER_BYTES + place.length()];
+        byte[] record = readPinned(place, bodyId, offset);
+        return record != null && place.compressed()
+                ? BodyCodec.decompress(record, SegmentRecord.HEADER_BYTES, place.length())
+                : record;
+    }
+
+    /// Reads and verifies a whole record as it is stored. The segment need not be pinned.
+    ///
+    /// @return null if a checksum is wrong, the file ends early or the disk cannot read it
+    /// @throws NoSuchFileException if the segment was deleted
+    byte[] readRecord(Rows.Place place, long bodyId, long offset) throws IOException {
+        pin(place.segment());
+        try {
+            return readPinned(place, bodyId, offset);
+        } finally {
+            unpin(place.segment());
+        }
+    }
+
+    private byte[] readPinned(Rows.Place place, long bodyId, long offset) throws IOException {
+        byte[] bytes = new byte[Math.toIntExact(place.space())];
         if (!readFully(place.segment(), place.position(), ByteBuffer.wrap(bytes))) {
             return null;
         }
-        SegmentRecord record = SegmentRecord.decode(bytes);
+        SegmentRecord record = SegmentRecord.verify(bytes);
         boolean whole = record != null
                 && record.bodyId() == bodyId
                 && record.offset() == offset
-                && record.length() == place.length()
-                && record.crc32c() == Hashes.crc32c(bytes, SegmentRecord.HEADER_BYTES, place.length());
+                && record.length() == place.length();
         return whole ? bytes : null;
     }
 
@@ -357,6 +414,9 @@ final class Segments implements Closeable {
                 // Another reader was interrupted, which closes the file under everybody's feet.
                 channel = channel(number);
                 continue;
+            } catch (IOException e) {
+                StorageGroup.LOG.warn("Cannot read {} at {}: {}", file(number), at, e.getMessage());
+                return false;
             }
             if (count < 0) {
                 return false;
@@ -379,10 +439,38 @@ final class Segments implements Closeable {
         }
     }
 
+    /// Keeps all files in the folder until each call is matched by [#resumeDeletes].
+    void deferDeletes() {
+        filesLock.lock();
+        try {
+            deferrals++;
+        } finally {
+            filesLock.unlock();
+        }
+    }
+
+    void resumeDeletes() {
+        filesLock.lock();
+        try {
+            deferrals--;
+            while (deferrals == 0 && !deferred.isEmpty()) {
+                delete(deferred.removeLast());
+            }
+        } catch (IOException e) {
+            StorageGroup.LOG.warn("Cannot delete a segment in {}, will retry at the next start.", folder, e);
+        } finally {
+            filesLock.unlock();
+        }
+    }
+
     /// Deletes a segment's file; who has it pinned reads on.
     void delete(int number) throws IOException {
         filesLock.lock();
         try {
+            if (deferrals > 0) {
+                deferred.add(number);
+                return;
+            }
             Files.deleteIfExists(file(number));
             Reading reading = files.get(number);
             if (reading != null) {
@@ -414,6 +502,7 @@ final class Segments implements Closeable {
         try {
             files.values().forEach(Segments::closeQuietly);
             files.clear();
+            deferred.clear();
         } finally {
             filesLock.unlock();
         }

@@ -12,6 +12,7 @@ public final class StoreMemory implements AutoCloseable {
     private static final int BACKGROUND_THREADS = 2;
 
     static {
+        BodyCodec.loadLibrary();
         RocksDB.loadLibrary();
     }
 

@@ -299,7 +299,7 @@ final class Work {
     /// Writes some bytes of a body.
     void append(long bodyId, long offset, byte[] bytes, int crc32c) {
         try {
-            Rows.Place place = segments.append(bodyId, offset, bytes, crc32c);
+            Rows.Place place = segments.append(bodyId, offset, bytes, crc32c, meta.level);
             rows.writeLocal(Keys.place(bodyId, offset), place.encode());
             live(place, 1);
         } catch (IOException e) {

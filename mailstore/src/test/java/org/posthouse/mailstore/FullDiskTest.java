@@ -79,7 +79,7 @@ class FullDiskTest {
     void whatWasNotBroughtToDiskIsNotTakenForDone() throws IOException {
         Segments segments = new Segments(folder.resolve("segments"));
         Segments.Writing writing = segments.begin();
-        segments.append(writing, 1, 0, new byte[100], Hashes.crc32c(new byte[100]));
+        segments.append(writing, 1, 0, new byte[100], Hashes.crc32c(new byte[100]), 1);
         writing.channel.close();
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(segments::sync).isInstanceOf(IOException.class);
@@ -112,7 +112,7 @@ class FullDiskTest {
 
     private static void breakOpenSegment(StoreFixture at) throws IOException {
         Segments.Writing broken = at.group.segments().begin();
-        at.group.segments().append(broken, 9, 0, new byte[10], Hashes.crc32c(new byte[10]));
+        at.group.segments().append(broken, 9, 0, new byte[10], Hashes.crc32c(new byte[10]), 1);
         broken.channel.close();
     }
 }

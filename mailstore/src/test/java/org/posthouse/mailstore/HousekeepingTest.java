@@ -8,9 +8,9 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -224,9 +224,12 @@ final class HousekeepingTest {
     void compactionFreesDeadBodiesAndKeepsTheOthersReadable() throws IOException {
         open(StoreSettings.defaults().withSegmentBytesMax(100_000));
         minutes(1);
+        Random random = new Random(1);
         byte[] bytes = new byte[10_000];
         for (int i = 0; i < 100; i++) {
-            Arrays.fill(bytes, (byte) i);
+            for (int j = 0; j < bytes.length; j++) {
+                bytes[j] = (byte) (j < 5 || j >= 9_995 ? i : random.nextInt(128));
+            }
             at.deliver(new String(bytes, java.nio.charset.StandardCharsets.ISO_8859_1));
         }
         long inbox = at.inbox().id();

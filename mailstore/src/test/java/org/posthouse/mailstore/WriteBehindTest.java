@@ -18,7 +18,10 @@ class WriteBehindTest {
             for (int k = 1; k < 16; k++) {
                 long _ = at.deliver(text);
             }
-            Wait.until("a sync", () -> at.group.segments().synced().get(segment) >= WriteBehind.STEP_BYTES);
+            Wait.until(
+                    "a sync",
+                    () -> at.group.segments().synced().get(segment)
+                            == at.group.segments().openLength());
             assertThat(at.group.index().tables()).isEmpty();
         }
     }

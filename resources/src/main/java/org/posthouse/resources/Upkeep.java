@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.mailstore.Housekeeping;
 import org.posthouse.mailstore.Retention;
+import org.posthouse.mailstore.ScrubStatus;
 
 /// The housekeeping of one virtual server on this node, while the replica that is kept comes and goes.
 public final class Upkeep implements ServiceContext.Housekeeper {
@@ -56,6 +57,11 @@ public final class Upkeep implements ServiceContext.Housekeeper {
     public Optional<String> trouble() {
         Housekeeping now = replica;
         return now == null ? Optional.empty() : now.trouble(System.nanoTime());
+    }
+
+    /// How far the replica is with scrubbing; empty if none is open here.
+    public Optional<ScrubStatus> scrub() {
+        return Optional.ofNullable(replica).map(Housekeeping::scrub);
     }
 
     public void close() {
