@@ -63,11 +63,12 @@ final class SizeCluster {
                         .collect(Collectors.joining("", "address,password\n", "")));
         var _ = machines.command(limit, "user", "import", table.toString());
         long start = System.nanoTime();
+        long cpuBefore = cpuMillis();
         mailBytes = mail.append(imap(), bytes -> report.say("stored %.0f GB", bytes / 1e9));
         column.heading(String.format(Locale.ROOT, "%,.0f MB", mailBytes / 1e6));
         report.say(
-                "stored %,.0f MB in %,d messages of %d users, at %.1f MB/s",
-                mailBytes / 1e6, mail.messages(), mail.users(), mailBytes / 1e3 / millisSince(start));
+                "stored %,.0f MB in %,d messages of %d users, at %.1f MB/s and %.0f s of the nodes' CPU time",
+                mailBytes / 1e6, mail.messages(), mail.users(), mailBytes / 1e3 / millisSince(start), (cpuMillis() - cpuBefore) / 1e3);
         if (poll(limit, () -> onAll(node -> textIndexed(node) >= mail.messages() && jmapIndexed(node)))) {
             report.say("all nodes have indexed it");
         } else {
@@ -108,7 +109,7 @@ final class SizeCluster {
         }
     }
 
-    long cpuMillis() {
+    private long cpuMillis() {
         return NODES.stream()
                 .mapToLong(node -> Processes.cpuMillis(machines.pid(node)))
                 .sum();
@@ -159,7 +160,7 @@ final class SizeCluster {
         logStart.put(node, Files.size(logFile(node)));
     }
 
-    /// Waits until a node's current process has applied an entry.
+    /// Waits until a node itself reports that it has applied an entry.
     void awaitApplied(String node, long index) throws IOException {
         if (!poll(limit, () -> hasApplied(node, index))) {
             throw new IOException(
@@ -172,9 +173,7 @@ final class SizeCluster {
             throw new IOException(node + " has exited; see " + logFile(node));
         }
         try {
-            ClusterStatus status = machines.status();
-            return status.nodes().stream().anyMatch(each -> each.pid() == machines.pid(node))
-                    && replicas(status).anyMatch(each -> each.node().equals(node) && each.appliedIndex() >= index);
+            return replicas(machines.status()).anyMatch(each -> each.node().equals(node) && each.appliedIndex() >= index);
         } catch (IOException _) {
             // A node that is starting may be the one that was asked.
             return false;
