@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
 final class SizeBench implements Callable<Integer> {
     /// The groups of lines, in the order of measurement. Those that change the store's size come last.
     enum Part {
-        DISK,
         HEAP,
         FAILOVER,
+        DISK,
         REFILL,
         CATCH_UP,
         SPACE

@@ -68,7 +68,11 @@ final class SizeCluster {
         column.heading(String.format(Locale.ROOT, "%,.0f MB", mailBytes / 1e6));
         report.say(
                 "stored %,.0f MB in %,d messages of %d users, at %.1f MB/s and %.0f s of the nodes' CPU time",
-                mailBytes / 1e6, mail.messages(), mail.users(), mailBytes / 1e3 / millisSince(start), (cpuMillis() - cpuBefore) / 1e3);
+                mailBytes / 1e6,
+                mail.messages(),
+                mail.users(),
+                mailBytes / 1e3 / millisSince(start),
+                (cpuMillis() - cpuBefore) / 1e3);
         if (poll(limit, () -> onAll(node -> textIndexed(node) >= mail.messages() && jmapIndexed(node)))) {
             report.say("all nodes have indexed it");
         } else {
@@ -173,7 +177,8 @@ final class SizeCluster {
             throw new IOException(node + " has exited; see " + logFile(node));
         }
         try {
-            return replicas(machines.status()).anyMatch(each -> each.node().equals(node) && each.appliedIndex() >= index);
+            return replicas(machines.status())
+                    .anyMatch(each -> each.node().equals(node) && each.appliedIndex() >= index);
         } catch (IOException _) {
             // A node that is starting may be the one that was asked.
             return false;
