@@ -61,6 +61,16 @@ public final class Durable {
         syncFolder(file.toAbsolutePath().getParent());
     }
 
+    /// Makes a hard link, or a copy where the file system makes none (another device, a limit).
+    public static void linkOrCopy(Path from, Path to) throws IOException {
+        try {
+            Files.createLink(to, from);
+        } catch (UnsupportedOperationException | IOException _) {
+            Files.copy(from, to);
+            syncFile(to);
+        }
+    }
+
     /// Forces every folder below and at this one to disk.
     static void syncFolders(Path root) throws IOException {
         List<Path> folders;

@@ -81,11 +81,18 @@ final class EntryReceiver {
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto sent) throws IOException {
         AppendEntriesRequestProto request = committingWhatMatches(sent);
         heard.leader(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
+        boolean admitted = heard.admission.test(sent);
         lock.lock();
         try {
             if (request.getEntriesCount() == 0) {
                 return server.appendEntriesAsync(committing(request, committable))
                         .thenApply(reply -> goingOn(request, reply));
+            }
+            if (!admitted) {
+                long first = request.getEntries(0).getIndex();
+                var heartbeat =
+                        committing(request.toBuilder().clearEntries().build(), Math.min(committable, first - 1));
+                return reject(heartbeat, first).thenApply(reply -> goingOn(request, reply));
             }
             Waiting last = new Waiting(request, new CompletableFuture<>());
             waiting.add(last);
@@ -246,13 +253,19 @@ final class EntryReceiver {
     /// sent that once more, so that the leader hears that it is here.
     private CompletableFuture<AppendEntriesReplyProto> skip(AppendEntriesRequestProto request, long shared)
             throws IOException {
-        return server.appendEntriesAsync(without(request, request.getEntriesCount()))
+        return reject(without(request, request.getEntriesCount()), shared);
+    }
+
+    /// Gives Ratis a heartbeat in place of entries, and tells the leader where to go on.
+    private CompletableFuture<AppendEntriesReplyProto> reject(AppendEntriesRequestProto heartbeat, long nextIndex)
+            throws IOException {
+        return server.appendEntriesAsync(heartbeat)
                 .thenApply(reply -> reply.getResult() != AppendResult.SUCCESS
                         ? reply.toBuilder().setIsHearbeat(false).build()
                         : reply.toBuilder()
                                 .setIsHearbeat(false)
                                 .setResult(AppendResult.INCONSISTENCY)
-                                .setNextIndex(shared)
+                                .setNextIndex(nextIndex)
                                 .build());
     }
 

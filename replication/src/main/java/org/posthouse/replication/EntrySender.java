@@ -41,10 +41,12 @@ final class EntrySender extends GrpcLogAppender {
     private static final long GATHER_MILLIS_MAX = 50;
     private static final long REST_MILLIS = 80;
     private static final long STAGING_LOOK_MILLIS = 1_000;
+    private static final Duration NOTIFY_PAUSE = Duration.ofMillis(50);
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 
     private final Senders senders;
     private final Wakeup wakeup = new Wakeup();
+    private final RefusalBackoff backoff = new RefusalBackoff();
     private final int entriesMax;
     private final long bytesMax;
     private final TimeDuration readMax;
@@ -54,6 +56,7 @@ final class EntrySender extends GrpcLogAppender {
     private long commitSent = RaftLog.INVALID_LOG_INDEX;
     private boolean heirLate = true;
     private boolean heirBehind;
+    private boolean notified;
     private long heirHad = RaftLog.INVALID_LOG_INDEX;
     private Timestamp heirMoved = Timestamp.currentTime();
     private Timestamp stagingLooked = Timestamp.currentTime();
@@ -111,6 +114,9 @@ final class EntrySender extends GrpcLogAppender {
                 : entriesBefore(end(), callId);
         if (request != null) {
             commitSent = committed;
+            if (request.getEntriesCount() > 0) {
+                backoff.sending(request.getEntries(0).getIndex(), System.nanoTime());
+            }
         }
         return request;
     }
@@ -142,6 +148,17 @@ final class EntrySender extends GrpcLogAppender {
     }
 
     // ---- when to send
+
+    /// Ratis would repeat its notice without a pause for as long as the follower's copy takes.
+    @Override
+    public TermIndex shouldNotifyToInstallSnapshot() {
+        TermIndex first = super.shouldNotifyToInstallSnapshot();
+        if (first != null && notified) {
+            LockSupport.parkNanos(NOTIFY_PAUSE.toNanos());
+        }
+        notified = first != null;
+        return first;
+    }
 
     @Override
     public AwaitForSignal getEventAwaitForSignal() {
@@ -188,7 +205,7 @@ final class EntrySender extends GrpcLogAppender {
             wait = super.getWaitTimeMs();
         }
         long end = getRaftLog().getNextIndex();
-        if (end() < end) {
+        if (endBehindHeir() < end) {
             wait = Math.min(wait, Math.max(1, lateMillis - heirMoved.elapsedTimeMs()));
         }
         // No commit wakes it.
@@ -232,6 +249,12 @@ final class EntrySender extends GrpcLogAppender {
 
     /// The end (exclusive) of what may be sent now.
     private long end() {
+        FollowerInfo follower = getFollower();
+        return Math.min(
+                endBehindHeir(), backoff.end(follower.getNextIndex(), follower.getMatchIndex(), System.nanoTime()));
+    }
+
+    private long endBehindHeir() {
         long end = getRaftLog().getNextIndex();
         RaftPeerId first = heir();
         if (!waitsFor(first)) {

@@ -2,7 +2,6 @@ package org.posthouse.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +58,7 @@ final class GroupMachine extends BaseStateMachine {
         CompletableFuture<TermIndex> snapshotNeeded(GroupMachine machine, MemberId leader, long firstAvailable);
 
         /// A checkpoint was made and has to be completed.
-        void checkpointMade(Path folder, Manifest manifest);
+        void checkpointMade(SnapshotBuilder files, Position position, ReplicatedState.PendingCheckpoint rest);
 
         /// A checkpoint failed.
         void checkpointFailed(Exception e);
@@ -91,7 +90,6 @@ final class GroupMachine extends BaseStateMachine {
     private volatile Throwable failure;
     private final AtomicLong reloads = new AtomicLong();
     private long readyTerm = -1;
-    private long checkpoints;
 
     GroupMachine(
             GroupName group,
@@ -334,6 +332,11 @@ final class GroupMachine extends BaseStateMachine {
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+        snapshots.configurationApplied(LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(configuration)
+                .build());
         onApplied.accept(true);
         if (configuration.getOldPeersCount() > 0 || configuration.getOldListenersCount() > 0) {
             return;
@@ -395,9 +398,13 @@ final class GroupMachine extends BaseStateMachine {
         applying.lock();
         progress.enter(GroupProgress.Stage.SNAPSHOT);
         try {
-            Path folder = snapshots.making(checkpoints++);
-            List<ReplicatedState.CheckpointFile> files = replica.checkpoint(folder);
-            events.checkpointMade(folder, new Manifest(replica.applied(), files));
+            SnapshotBuilder files = snapshots.builder();
+            try {
+                events.checkpointMade(files, replica.applied(), replica.beginCheckpoint(files));
+            } catch (IOException | RuntimeException e) {
+                snapshots.discard(files);
+                throw e;
+            }
         } catch (IOException | RuntimeException e) {
             LOG.warn("{}: no checkpoint could be made; the log is kept", group, e);
             events.checkpointFailed(e);

@@ -44,6 +44,22 @@ public interface GroupMember extends ReplicatedLog {
     /// @param byOne up to this entry one has that lives
     void covered(long byAll, long byOne);
 
+    /// Sets how much log is kept for absent members. None is until this is called.
+    ///
+    /// @param reserveBytes free disk space that such log must leave
+    void keepLog(long bytes, long reserveBytes);
+
+    /// Empty unless this member is catching up on much.
+    Optional<CatchUp> catchUp();
+
+    /// Whether this member leads, or has applied what was committed a moment ago. False on a witness.
+    boolean upToDate();
+
+    /// Takes this member out of service, and tells the listener. Blocks until it is closed.
+    ///
+    /// @param cause may be null
+    void fail(String reason, Throwable cause);
+
     /// Where a group stands, seen from one member.
     ///
     /// @param leader the leader as known here

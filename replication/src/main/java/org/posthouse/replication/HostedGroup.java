@@ -1,7 +1,6 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,13 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
-import org.apache.ratis.util.LifeCycle;
 import org.posthouse.replication.ReplicationException.Kind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +30,6 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     /// Rarely enough that a new connection gets to show that it works, also on a machine that is short of time.
     private static final Duration SILENT_RECONNECT = Duration.ofSeconds(20);
     private static final Duration RETURNED_RECONNECT = Duration.ofMillis(200);
-    private static final Duration UNSTICK_AGAIN = Duration.ofSeconds(15);
-    private static final Duration UNSTICK_AGAIN_MAX = Duration.ofMinutes(5);
 
     /// What a running server consists of.
     private record Running(
@@ -68,8 +61,8 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     volatile Runnable flushProbe = () -> {};
 
     private final Pace disk = new Pace(Duration.ofMillis(500), Duration.ofSeconds(30)); // under lock
-    private long unstuckAt = System.nanoTime() - UNSTICK_AGAIN_MAX.toNanos(); // of the tidying thread
-    private int unstuckTimes;
+    private final Stuck stuck = new Stuck();
+    final LogRetention retention;
 
     HostedGroup(
             GroupName group,
@@ -88,6 +81,7 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
         this.timer = timer;
         this.replica = replica;
         this.listener = listener;
+        this.retention = new LogRetention(settings.limits().snapshots());
     }
 
     // ---- opening and closing
@@ -144,7 +138,7 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
                 .build();
         if (keeper == null) {
             keeper = replica.keepsState()
-                    ? new SnapshotKeeper(group, folder, snapshots, replica, settings.snapshots(), settings.limits())
+                    ? new SnapshotKeeper(group, folder, snapshots, replica, settings, retention)
                     : new WitnessKeeper(group, folder, snapshots, replica, settings.snapshots(), settings.limits());
         }
         try {
@@ -157,8 +151,14 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
             Proposer proposer = new Proposer(group, division, share.senders(), settings.limits(), progress, timer);
             machine.onApplied(proposer::applied);
             machine.onNotLeader(proposer::leadershipEnded);
-            Membership membership =
-                    new Membership(group, self(), server, division, proposer, snapshots, settings.limits());
+            Membership membership = new Membership(
+                    group,
+                    self(),
+                    server,
+                    division,
+                    proposer,
+                    () -> snapshots.given() || retention.held(),
+                    settings.limits());
             Succession succession = new Succession(group, self(), server, division, membership, settings.limits());
             running = new Running(server, division, machine, proposer, membership, succession);
             share.heard().onShorter(succession::succeedSilent);
@@ -214,7 +214,8 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
         return snapshots;
     }
 
-    private void fail(String reason, Throwable cause) {
+    @Override
+    public void fail(String reason, Throwable cause) {
         lock.lock();
         try {
             if (closed) {
@@ -364,8 +365,8 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     }
 
     @Override
-    public void checkpointMade(Path made, Manifest manifest) {
-        keeper.checkpointMade(made, manifest);
+    public void checkpointMade(SnapshotBuilder files, Position position, ReplicatedState.PendingCheckpoint rest) {
+        keeper.checkpointMade(files, position, rest);
     }
 
     @Override
@@ -402,27 +403,13 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
             return;
         }
         now.tidy();
-        unstick(leading);
+        stuck.restartDue(leading.division(), self(), settings.limits().electionMax())
+                .ifPresent(how -> restart(leading.machine(), how));
         leading.succession().keepConnected();
         for (Follower follower : leading.membership().followers()) {
             if (follower.lastHeardMillis() > SILENT_MILLIS) {
                 rpc.reconnect(RaftIds.peer(follower.id()), SILENT_RECONNECT);
             }
-        }
-    }
-
-    /// Starts the server anew if it has stopped taking part, rarer each time.
-    private void unstick(Running now) {
-        Optional<String> how =
-                Stuck.look(now.division(), self(), settings.limits().electionMax());
-        long since = System.nanoTime() - unstuckAt;
-        if (how.isEmpty()) {
-            unstuckTimes = since > UNSTICK_AGAIN_MAX.toNanos() ? 0 : unstuckTimes;
-        } else if (since
-                > Math.min(UNSTICK_AGAIN.toNanos() << Math.min(unstuckTimes, 10), UNSTICK_AGAIN_MAX.toNanos())) {
-            unstuckAt = System.nanoTime();
-            unstuckTimes++;
-            restart(now.machine(), how.get());
         }
     }
 
@@ -564,6 +551,21 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
     }
 
     @Override
+    public void keepLog(long bytes, long reserveBytes) {
+        retention.limit(bytes, reserveBytes);
+    }
+
+    @Override
+    public Optional<CatchUp> catchUp() {
+        return !closed && keeper instanceof SnapshotKeeper full ? full.catchUp() : Optional.empty();
+    }
+
+    @Override
+    public boolean upToDate() {
+        return running != null && keeper instanceof SnapshotKeeper full && full.upToDate();
+    }
+
+    @Override
     public View view() {
         Running now = running;
         Optional<String> why = Optional.ofNullable(failure);
@@ -571,21 +573,7 @@ final class HostedGroup implements GroupMember, GroupMachine.Events {
         if (now == null || !now.division().getRaftLog().isOpened()) {
             return View.stopped(replica.applied(), snapshotIndex, why.orElse(closed ? "closed" : "being started anew"));
         }
-        DivisionInfo info = now.division().getInfo();
-        RaftPeerId leader = info.getLeaderId();
-        RaftLog log = now.division().getRaftLog();
-        return new View(
-                Optional.ofNullable(leader).map(RaftIds::member),
-                info.isLeader() && info.isLeaderReady() && info.getLifeCycleState() == LifeCycle.State.RUNNING,
-                info.getCurrentTerm(),
-                now.membership().members(),
-                now.membership().settled(),
-                log.getLastCommittedIndex(),
-                replica.applied(),
-                snapshotIndex,
-                log.getStartIndex(),
-                now.membership().followers(),
-                why);
+        return now.membership().view(replica.applied(), snapshotIndex, why);
     }
 
     @Override

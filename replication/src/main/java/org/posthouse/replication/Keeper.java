@@ -1,6 +1,5 @@
 package org.posthouse.replication;
 
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -30,7 +29,7 @@ interface Keeper {
     void entrySeen(int bytes);
 
     /// The apply thread has made a checkpoint and goes on.
-    void checkpointMade(Path made, Manifest manifest);
+    void checkpointMade(SnapshotBuilder files, Position position, ReplicatedState.PendingCheckpoint rest);
 
     /// No checkpoint could be made.
     void failed(Throwable e);

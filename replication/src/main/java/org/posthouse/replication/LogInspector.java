@@ -161,7 +161,7 @@ final class LogInspector {
             throw new Damaged("log entries " + (snapshot.index() + 1) + " to " + (first - 1)
                     + " are missing between the snapshot and the log in " + current);
         }
-        RaftMeta.check(current, seen.term, seen.committed(), mend);
+        RaftMeta.check(current, seen.term, seen.committed(), snapshot.index() < 0, mend);
         return new Findings(first, last, cut, tail);
     }
 

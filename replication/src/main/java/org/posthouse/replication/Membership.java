@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.LeaderElectionManagementRequest;
@@ -25,8 +26,11 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
 import org.posthouse.replication.ReplicationException.Kind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +62,7 @@ final class Membership {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final Proposer proposer;
-    private final Snapshots snapshots;
+    private final BooleanSupplier filling;
     private final RaftLimits limits;
     private final AtomicReference<Change> underWay = new AtomicReference<>();
     private final ClientId client = ClientId.randomId();
@@ -67,21 +71,21 @@ final class Membership {
     private volatile List<MemberId> newVoters = List.of(); // by the step under way
     private volatile long lastSetAt = System.nanoTime();
 
-    /// @param snapshots those that a new member may be filled from
+    /// @param filling whether another member is copying this one's state, or waits for disk space
     Membership(
             GroupName group,
             MemberId self,
             RaftServer server,
             RaftServer.Division division,
             Proposer proposer,
-            Snapshots snapshots,
+            BooleanSupplier filling,
             RaftLimits limits) {
         this.group = group;
         this.self = self;
         this.server = server;
         this.division = division;
         this.proposer = proposer;
-        this.snapshots = snapshots;
+        this.filling = filling;
         this.limits = limits;
     }
 
@@ -94,6 +98,25 @@ final class Membership {
             lastKnown = known;
         }
         return known.members();
+    }
+
+    /// Where the group stands; its log must be open.
+    GroupMember.View view(Position applied, long snapshotIndex, Optional<String> failure) {
+        DivisionInfo info = division.getInfo();
+        RaftPeerId leader = info.getLeaderId();
+        RaftLog log = division.getRaftLog();
+        return new GroupMember.View(
+                Optional.ofNullable(leader).map(RaftIds::member),
+                info.isLeader() && info.isLeaderReady() && info.getLifeCycleState() == LifeCycle.State.RUNNING,
+                info.getCurrentTerm(),
+                members(),
+                settled(),
+                log.getLastCommittedIndex(),
+                applied,
+                snapshotIndex,
+                log.getStartIndex(),
+                followers(),
+                failure);
     }
 
     /// See [GroupMember.View#settled].
@@ -417,7 +440,7 @@ final class Membership {
         List<MemberId> known = from.stream().map(Member::id).toList();
         ChangeProgress progress = new ChangeProgress(
                 to.stream().map(Member::id).filter(id -> !known.contains(id)).toList(),
-                snapshots::given,
+                filling,
                 limits.memberSilence(),
                 System.nanoTime());
         while (!made.isDone()) {

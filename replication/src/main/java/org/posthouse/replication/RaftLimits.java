@@ -22,15 +22,24 @@ public record RaftLimits(
         int segmentBytes,
         Gray gray) {
 
+    /// Campaigns lower it, so that little mail makes a replica fall behind the log.
+    private static final long SNAPSHOT_BYTES = Long.getLong("posthouse.snapshot.megabytes", 256) << 20;
+
     /// What a cluster runs with.
     public static final RaftLimits DEFAULTS = new RaftLimits(
             Duration.ofMillis(300),
             Duration.ofMillis(600),
             Duration.ofSeconds(20),
-            new Snapshotting(20_000, 256 << 20, Duration.ofHours(1), 32 << 20, Duration.ofSeconds(60), 100 << 20),
+            new Snapshotting(
+                    20_000,
+                    SNAPSHOT_BYTES,
+                    Duration.ofHours(1),
+                    SNAPSHOT_BYTES / 32,
+                    Duration.ofSeconds(60),
+                    100 << 20),
             4096,
             64 << 20,
-            8 << 20,
+            Math.clamp(SNAPSHOT_BYTES / 32, 512 << 10, 8 << 20),
             new Gray(Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofMillis(500)));
 
     /// When snapshots are made, each member at its own share (60 to 100 %) of the numbers.

@@ -5,9 +5,11 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.Logger;
@@ -18,11 +20,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// Ratis 3.3.0 writes them anew under another name and renames that, also when the write has failed
 /// (`AtomicFileOutputStream`): so a full disk leaves them empty. That must not cost a member its vote, for with another
-/// node lost nobody would be elected any more. As long as the log is whole, both are made again.
+/// node lost nobody would be elected any more. Both are made again: the vote from the log, the
+/// configuration from the log or from our own copy, which is saved before a snapshot lets the log go.
 final class RaftMeta {
     private static final Logger LOG = LoggerFactory.getLogger(RaftMeta.class);
     private static final String VOTE = "raft-meta";
     private static final String CONFIGURATION = "raft-meta.conf";
+    private static final String SAVED = "configuration";
 
     /// There have not been so many elections since the last entry of a log: at two a second that takes six days.
     static final long TERMS_MORE = 1_000_000;
@@ -33,9 +37,11 @@ final class RaftMeta {
     ///
     /// @param term of the last entry in log or snapshot
     /// @param committed the newest configuration in the log that is known to be committed
+    /// @param wholeLog whether no entry has been purged
     /// @param mend whether to make again what cannot be read
     /// @throws LogInspector.Damaged if that is not possible
-    static void check(Path current, long term, Optional<LogEntryProto> committed, boolean mend) throws IOException {
+    static void check(Path current, long term, Optional<LogEntryProto> committed, boolean wholeLog, boolean mend)
+            throws IOException {
         Path vote = current.resolve(VOTE);
         if (Files.notExists(vote)) {
             throw new LogInspector.Damaged(vote + ", which holds this member's vote, is missing");
@@ -46,13 +52,34 @@ final class RaftMeta {
             Durable.write(vote, vote(term + TERMS_MORE));
         }
         Path configuration = current.resolve(CONFIGURATION);
-        if (Files.exists(configuration) && configuration(current).isEmpty()) {
-            LogEntryProto known = committed.orElseThrow(
-                    () -> new LogInspector.Damaged(configuration + " holds no configuration, nor does the log"));
+        Path group = current.getParent().getParent();
+        Optional<LogEntryProto> intact = read(configuration);
+        if (intact.isPresent() && mend) {
+            save(group, intact.get());
+        } else if (intact.isEmpty() && Files.exists(configuration)) {
+            Optional<LogEntryProto> saved = read(group.resolve(SAVED));
+            if (committed.isEmpty() && saved.isEmpty() && wholeLog) {
+                if (mend) {
+                    Files.delete(configuration); // Ratis finds all configurations in the log.
+                }
+                return;
+            }
+            LogEntryProto known = Stream.concat(committed.stream(), saved.stream())
+                    .max(Comparator.comparingLong(LogEntryProto::getIndex))
+                    .orElseThrow(() ->
+                            new LogInspector.Damaged(configuration + " holds no configuration, nor does the log"));
             if (mend) {
-                LOG.warn("{} was not written whole; it is made again from the log", configuration);
+                LOG.warn("{} was not written whole; it is made again", configuration);
                 Durable.write(configuration, known.toByteArray());
             }
+        }
+    }
+
+    /// Saves our own copy of a configuration in the group's folder. A failed write leaves the previous copy intact.
+    static void save(Path group, LogEntryProto configuration) throws IOException {
+        Path file = group.resolve(SAVED);
+        if (!read(file).equals(Optional.of(configuration))) {
+            Durable.write(file, configuration.toByteArray());
         }
     }
 
@@ -71,7 +98,11 @@ final class RaftMeta {
 
     /// The last configuration applied; empty if there is none that can be read.
     static Optional<LogEntryProto> configuration(Path current) throws IOException {
-        Path file = current.resolve(CONFIGURATION);
+        Optional<LogEntryProto> intact = read(current.resolve(CONFIGURATION));
+        return intact.isPresent() ? intact : read(current.getParent().resolveSibling(SAVED));
+    }
+
+    private static Optional<LogEntryProto> read(Path file) throws IOException {
         if (Files.notExists(file)) {
             return Optional.empty();
         }

@@ -274,6 +274,15 @@ public final class RatisHost implements ReplicationHost {
         return open(group).snapshotsToGive().file(snapshotIndex, name, offset);
     }
 
+    /// About how many bytes of log follow an index; 0 if that is less than a file.
+    ///
+    /// @param holder a node that will need them later, and asks again within [RaftLimits.Snapshotting#sendHold]
+    public long backlog(GroupName group, long index, Optional<String> holder) throws IOException {
+        HostedGroup hosted = open(group);
+        holder.ifPresent(node -> hosted.retention.hold(node, index));
+        return LogRetention.bytesAfter(hosted.folder().current(), index);
+    }
+
     private HostedGroup open(GroupName group) throws IOException {
         HostedGroup hosted = groups.get(group);
         if (hosted == null || hosted.isClosed()) {

@@ -45,6 +45,28 @@ public interface ReplicatedState extends AutoCloseable {
     /// @return the files, relative names with checksums; none of them changes afterwards
     List<CheckpointFile> checkpoint(Path folder) throws IOException;
 
+    /// Begins a [#checkpoint]. A large state only fixes its content here, and links its files while entries go on.
+    ///
+    /// @return the remaining work, which the host runs exactly once, on another thread
+    default PendingCheckpoint beginCheckpoint(SnapshotBuilder into) throws IOException {
+        List<CheckpointFile> files = checkpoint(into.folder());
+        return () -> {
+            for (CheckpointFile file : files) {
+                into.add(file);
+            }
+        };
+    }
+
+    /// The part of a checkpoint that no entry waits for.
+    interface PendingCheckpoint {
+        void finish() throws IOException;
+    }
+
+    /// Whether the newest snapshot holds deleted files that should leave the disk now. Any thread.
+    default boolean wantsSnapshot() {
+        return false;
+    }
+
     /// Replaces the whole state by that of a checkpoint whose files the host has verified. The folder stays the
     /// host's: link or copy from it.
     void restore(Path folder, Position position) throws IOException;

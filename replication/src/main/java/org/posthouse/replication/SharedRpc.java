@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -230,6 +231,9 @@ final class SharedRpc implements ServerFactory {
 
         private volatile Said last;
         private volatile Runnable onShorter = () -> {};
+
+        /// See [BacklogWatch#admits].
+        volatile Predicate<AppendEntriesRequestProto> admission = _ -> true;
 
         void leader(RaftPeerId leader) {
             last = new Said(leader, System.nanoTime());

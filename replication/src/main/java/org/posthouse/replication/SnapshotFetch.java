@@ -13,14 +13,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One transfer of another member's newest snapshot. A file that is here already, from an earlier try or in an older
+/// One transfer of another member's newest snapshot, file by file: for the cluster group, and from older releases.
+/// A file that is here already, from an earlier try or in an older
 /// snapshot of ours, is not sent again; a file that was cut off goes on at its end. Nothing counts before its checksum
 /// was computed from what is on this disk.
 ///
@@ -36,9 +36,9 @@ final class SnapshotFetch {
     private final Snapshots snapshots;
     private final SnapshotSource source;
     private final MemberId from;
-    private final BooleanSupplier wanted;
+    private final StateTransfer transfer;
     private final long bytesPerSecond;
-    private final long began = System.nanoTime();
+    private final Throttle throttle = new Throttle();
     private long fetchedBytes;
     private long reusedBytes;
 
@@ -51,12 +51,29 @@ final class SnapshotFetch {
             MemberId from,
             BooleanSupplier wanted,
             long bytesPerSecond) {
+        this(
+                group,
+                snapshots,
+                source,
+                from,
+                new StateTransfer(
+                        CatchUpProgress.onDisk(group, snapshots.incoming().getParent()), wanted),
+                bytesPerSecond);
+    }
+
+    SnapshotFetch(
+            GroupName group,
+            Snapshots snapshots,
+            SnapshotSource source,
+            MemberId from,
+            StateTransfer transfer,
+            long bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
         this.group = group;
         this.snapshots = snapshots;
         this.source = source;
         this.from = from;
-        this.wanted = wanted;
+        this.transfer = transfer;
     }
 
     /// Brings the snapshot here. On return it is whole, verified and durable.
@@ -72,6 +89,10 @@ final class SnapshotFetch {
         Path incoming = Files.createDirectories(snapshots.incoming());
         dropOthers(incoming, manifest);
         Map<ReplicatedState.CheckpointFile, Path> ours = ours();
+        transfer.expect(manifest.files().stream()
+                .filter(file -> !ours.containsKey(file) && Files.notExists(incoming.resolve(file.name())))
+                .mapToLong(ReplicatedState.CheckpointFile::length)
+                .sum());
         for (ReplicatedState.CheckpointFile file : manifest.files()) {
             obtain(incoming, manifest.position().index(), file, ours);
         }
@@ -172,9 +193,7 @@ final class SnapshotFetch {
         byte[] buffer = new byte[BUFFER_BYTES];
         long left = length;
         while (left > 0) {
-            if (!wanted.getAsBoolean()) {
-                throw new IOException("the transfer from " + from + " is not wanted any more");
-            }
+            transfer.checkCancelled();
             int n = in.read(buffer, 0, (int) Math.min(buffer.length, left));
             if (n < 0) {
                 throw new IOException("the transfer from " + from + " ended " + left + " bytes early");
@@ -185,11 +204,8 @@ final class SnapshotFetch {
             }
             left -= n;
             fetchedBytes += n;
-            long due = began + fetchedBytes * 1_000_000_000 / bytesPerSecond;
-            long early = due - System.nanoTime();
-            if (early > 0) {
-                LockSupport.parkNanos(early);
-            }
+            transfer.received(n);
+            throttle.acquire(n, bytesPerSecond);
         }
     }
 

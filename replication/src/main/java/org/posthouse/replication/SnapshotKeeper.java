@@ -1,7 +1,6 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +24,7 @@ import org.slf4j.LoggerFactory;
 final class SnapshotKeeper implements Keeper {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotKeeper.class);
     private static final Duration CHECKPOINT_MAX = Duration.ofMinutes(5);
+    private static final Duration SMALL_STORE_AGE = Duration.ofSeconds(30);
     private static final Duration FETCH_PAUSE_MAX = Duration.ofSeconds(5);
 
     private final GroupName group;
@@ -33,11 +33,15 @@ final class SnapshotKeeper implements Keeper {
     private final ReplicatedState replica;
     private final SnapshotSource source;
     private final RaftLimits limits;
+    private final LogRetention retention;
+    private final CatchUpProgress progress;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final AtomicReference<CompletableFuture<Position>> making = new AtomicReference<>();
     private final AtomicReference<CompletableFuture<TermIndex>> fetching = new AtomicReference<>();
 
+    private volatile StateTransfer transfer; // null unless one is under way
+    private volatile BacklogWatch backlog;
     private volatile RaftServer server;
     private volatile RaftServer.Division division;
     /// What went by since the last checkpoint.
@@ -52,19 +56,23 @@ final class SnapshotKeeper implements Keeper {
             GroupFolder folder,
             Snapshots snapshots,
             ReplicatedState replica,
-            SnapshotSource source,
-            RaftLimits limits) {
+            Settings settings,
+            LogRetention retention) {
         this.group = group;
         this.folder = folder;
         this.snapshots = snapshots;
         this.replica = replica;
-        this.source = source;
-        this.limits = limits;
+        this.source = settings.snapshots();
+        this.limits = settings.limits();
+        this.retention = retention;
+        this.progress = CatchUpProgress.onDisk(group, folder.path());
         drawShare();
     }
 
     @Override
     public void running(RaftServer now, RaftServer.Division of) {
+        backlog = new BacklogWatch(group, folder.current(), of, source, progress, limits);
+        ((SharedRpc.Share) now.getServerRpc()).heard().admission = backlog::admits;
         server = now;
         division = of;
         // What was asked of the server before is answered by nobody.
@@ -80,15 +88,33 @@ final class SnapshotKeeper implements Keeper {
     public void entrySeen(int length) {
         entries.incrementAndGet();
         bytes.addAndGet(length);
+        progress.received(length);
+    }
+
+    Optional<CatchUp> catchUp() {
+        return progress.report();
+    }
+
+    boolean upToDate() {
+        return transfer == null && backlog.upToDate();
     }
 
     /// Makes a snapshot if one is due.
     @Override
     public void tick() {
-        if (division == null || making.get() != null || fetching.get() != null) {
+        if (division == null) {
             return;
         }
-        boolean due = entries.get() >= limits.snapshots().entries() * share
+        backlog.tick(replica.applied().index(), () -> transfer);
+        if (making.get() != null || fetching.get() != null) {
+            return;
+        }
+        // In a small store the log would otherwise take a large part of the disk.
+        boolean logIsLarge = bytes.get() > Math.max(limits.snapshots().bytes() / 16, snapshots.newestBytes() / 50)
+                && snapshots.age().compareTo(SMALL_STORE_AGE) > 0;
+        boolean due = logIsLarge
+                || replica.wantsSnapshot()
+                || entries.get() >= limits.snapshots().entries() * share
                 || bytes.get() >= limits.snapshots().bytes() * share
                 || (entries.get() > 0
                         && snapshots.age().compareTo(limits.snapshots().age()) > 0);
@@ -129,7 +155,7 @@ final class SnapshotKeeper implements Keeper {
         if (other != null) {
             return other;
         }
-        Thread.ofVirtual().name("snapshot-" + group).start(() -> {
+        Thread.ofPlatform().daemon().name("snapshot-" + group).start(() -> {
             try {
                 replica.prepareCheckpoint();
                 askForCheckpoint(mine);
@@ -146,10 +172,11 @@ final class SnapshotKeeper implements Keeper {
         if (running == null) {
             throw new IOException("the group is not running");
         }
-        if (running.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
-                && replica.applied().index() > snapshots.newestIndex()
-                && running.getStateMachine() instanceof GroupMachine joining) {
-            joining.checkpointBetweenEntries();
+        boolean joining = running.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
+                && replica.applied().index() > snapshots.newestIndex();
+        // Ratis also refuses if no entry was applied since the last snapshot.
+        if ((joining || replica.wantsSnapshot()) && running.getStateMachine() instanceof GroupMachine machine) {
+            machine.checkpointBetweenEntries();
             return;
         }
         CompletableFuture<RaftClientReply> asked = server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
@@ -187,13 +214,14 @@ final class SnapshotKeeper implements Keeper {
 
     /// The rest happens here.
     @Override
-    public void checkpointMade(Path made, Manifest manifest) {
+    public void checkpointMade(SnapshotBuilder files, Position position, ReplicatedState.PendingCheckpoint rest) {
         entries.set(0);
         bytes.set(0);
         drawShare();
-        Thread.ofVirtual().name("snapshot-" + group).start(() -> {
+        Thread.ofPlatform().daemon().name("snapshot-" + group).start(() -> {
             try {
-                Snapshots.Whole whole = snapshots.complete(made, manifest);
+                rest.finish();
+                Snapshots.Whole whole = snapshots.complete(files, position);
                 noteInRatis(whole.position().index());
                 snapshots.cleanUp();
                 purge();
@@ -202,6 +230,7 @@ final class SnapshotKeeper implements Keeper {
                     mine.complete(whole.position());
                 }
             } catch (IOException | RuntimeException e) {
+                snapshots.discard(files);
                 failed(e);
             }
         });
@@ -214,25 +243,11 @@ final class SnapshotKeeper implements Keeper {
         }
     }
 
-    /// Removes log files behind the newest snapshot, or behind the one that is being sent, but keeps some, so that a
-    /// member that was away for a moment needs no snapshot.
+    /// Removes log files behind the newest snapshot, or behind the one that is being sent.
     private void purge() throws IOException {
         RaftServer.Division running = division;
-        if (running == null || !running.getRaftLog().isOpened()) {
-            return;
-        }
-        long limit = snapshots.purgeable();
-        long kept = 0;
-        for (long[] file : LogInspector.closedFilesNewestFirst(folder.current())) {
-            if (file[0] <= limit) {
-                if (kept >= limits.snapshots().logKeptBytes()) {
-                    if (file[0] >= running.getRaftLog().getStartIndex()) {
-                        var _ = running.getRaftLog().purge(file[0]);
-                    }
-                    return;
-                }
-                kept += file[1];
-            }
+        if (running != null && running.getRaftLog().isOpened()) {
+            retention.purge(running, folder.current(), snapshots.purgeable());
         }
     }
 
@@ -256,7 +271,7 @@ final class SnapshotKeeper implements Keeper {
         if (other != null) {
             return other;
         }
-        Thread.ofVirtual().name("fetch-" + group).start(() -> {
+        Thread.ofPlatform().daemon().name("fetch-" + group).start(() -> {
             try {
                 Snapshots.Whole whole = fetch(machine, leader);
                 long before = machine.reloads();
@@ -290,26 +305,48 @@ final class SnapshotKeeper implements Keeper {
     }
 
     private Snapshots.Whole fetch(GroupMachine machine, MemberId leader) throws IOException {
-        Duration pause = Duration.ofMillis(100);
-        while (true) {
-            try {
-                return new SnapshotFetch(
-                                group,
-                                snapshots,
-                                source,
-                                leader,
-                                () -> wanted(machine, leader),
-                                limits.snapshots().fetchBytesPerSecond())
-                        .run();
-            } catch (IOException e) {
-                if (!wanted(machine, leader)) {
-                    throw e;
+        Pace pace = new Pace(Duration.ofMillis(100), FETCH_PAUSE_MAX);
+        String logged = "";
+        transfer = new StateTransfer(progress, () -> wanted(machine, leader));
+        try {
+            while (true) {
+                try {
+                    return fetchOnce(leader);
+                } catch (IOException | RuntimeException e) {
+                    transfer.checkCancelled();
+                    if (!logged.equals(e.toString())) {
+                        logged = e.toString();
+                        LOG.warn("{}: the copy from {} failed, will resume: {}", group, leader, logged);
+                    }
+                    LockSupport.parkNanos(Duration.ofMillis(pace.failed()).toNanos());
+                    transfer.checkCancelled();
                 }
-                LOG.warn("{}: the snapshot from {} was interrupted and goes on in {}: {}", group, leader, pause, e);
-                LockSupport.parkNanos(pause.toNanos());
-                pause = pause.multipliedBy(2).compareTo(FETCH_PAUSE_MAX) < 0 ? pause.multipliedBy(2) : FETCH_PAUSE_MAX;
             }
+        } finally {
+            transfer = null;
         }
+    }
+
+    private Snapshots.Whole fetchOnce(MemberId leader) throws IOException {
+        transfer.expect(0);
+        SnapshotBuilder files = snapshots.builder();
+        try {
+            Optional<Position> copied = source.copy(leader, group, transfer, files);
+            if (copied.isPresent()) {
+                Durable.deleteTree(snapshots.incoming()); // left by an earlier transfer of whole files
+                return snapshots.complete(files, copied.get());
+            }
+        } finally {
+            snapshots.discard(files);
+        }
+        return new SnapshotFetch(
+                        group,
+                        snapshots,
+                        source,
+                        leader,
+                        transfer,
+                        limits.snapshots().fetchBytesPerSecond())
+                .run();
     }
 
     /// Whether that member is still the leader here, as far as is known.

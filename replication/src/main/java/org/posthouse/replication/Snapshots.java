@@ -11,10 +11,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.posthouse.replication.ReplicatedState.CheckpointFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +36,20 @@ import org.slf4j.LoggerFactory;
 ///    manifest last, had been forced to disk.
 /// 2. The newest is never deleted. An older one is kept while another member reads it, and for a while after, because
 ///    that member then needs the log behind it.
+///
+/// An old snapshot's folder is recycled: it keeps the links that the newest has too, and becomes the next one. So a
+/// snapshot links and unlinks only the files that changed.
 final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
+    /// Begins with `making-`, so that earlier releases delete such folders.
+    private static final String SCRATCH = "making-links-";
+
     /// One whole snapshot.
     record Whole(Position position, Path folder) {}
+
+    /// A folder, and the links in it that another snapshot may inherit.
+    private record Reusable(Path folder, Set<CheckpointFile> links) {}
 
     private final GroupName group;
     private final Path folder;
@@ -39,6 +59,15 @@ final class Snapshots {
     /// When another member last asked for a snapshot, by its index ([System#nanoTime]).
     private final TreeMap<Long, Long> sending = new TreeMap<>();
 
+    /// Of the snapshots made since the start, by folder.
+    private final Map<Path, Set<CheckpointFile>> links = new ConcurrentHashMap<>();
+
+    /// Folders for [#cleanUp] to recycle or delete.
+    private final Queue<Reusable> retired = new ConcurrentLinkedQueue<>();
+
+    private final AtomicReference<Reusable> spare = new AtomicReference<>();
+    private volatile LogEntryProto configuration;
+    private volatile long newestBytes;
     private volatile Whole newest;
     private volatile long newestAt = System.nanoTime();
 
@@ -55,24 +84,39 @@ final class Snapshots {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
-                if (name.startsWith("making-")) {
+                if (name.startsWith(SCRATCH)) {
+                    snapshots.retired.add(new Reusable(entry, Set.of())); // may be large, so the start does not wait
+                } else if (name.startsWith("making-")) {
                     Durable.deleteTree(entry);
                 } else if (Character.isDigit(name.charAt(0))) {
                     snapshots.found(entry);
                 }
             }
         }
-        snapshots.noteNewest();
+
         return snapshots;
     }
 
     private void found(Path entry) throws IOException {
         try {
             Manifest manifest = Manifest.read(entry);
-            whole.put(manifest.position().index(), new Whole(manifest.position(), entry));
+            put(manifest, entry);
         } catch (IOException e) {
             LOG.warn("{}: snapshot {} is not whole and is removed: {}", group, entry, e.toString());
             Durable.deleteTree(entry);
+        }
+    }
+
+    private void put(Manifest manifest, Path at) throws IOException {
+        long index = manifest.position().index();
+        Whole replaced = whole.put(index, new Whole(manifest.position(), at));
+        if (index == whole.lastKey()) {
+            newestBytes =
+                    manifest.files().stream().mapToLong(CheckpointFile::length).sum();
+            noteNewest();
+        }
+        if (replaced != null) {
+            retire(replaced);
         }
     }
 
@@ -96,6 +140,34 @@ final class Snapshots {
         return Duration.ofNanos(System.nanoTime() - newestAt);
     }
 
+    /// The size of the newest.
+    long newestBytes() {
+        return newestBytes;
+    }
+
+    /// Begins the next snapshot, to be passed to [#complete] or [#discard]. Takes no lock.
+    SnapshotBuilder builder() throws IOException {
+        Reusable reused = spare.getAndSet(null);
+        if (reused == null) {
+            reused = new Reusable(Files.createDirectory(scratch()), Set.of());
+        }
+        return new SnapshotBuilder(reused.folder(), reused.links(), newest().map(Whole::folder));
+    }
+
+    /// Does nothing to one that was completed.
+    void discard(SnapshotBuilder files) {
+        retired.add(new Reusable(files.folder(), Set.of()));
+    }
+
+    private Path scratch() {
+        return folder.resolve(SCRATCH + UUID.randomUUID());
+    }
+
+    /// Notes the configuration that is saved with the next snapshot, since the log may then lose it ([RaftMeta]).
+    void configurationApplied(LogEntryProto entry) {
+        configuration = entry;
+    }
+
     /// A new empty folder for a checkpoint.
     Path making(long attempt) throws IOException {
         Path making = folder.resolve("making-" + attempt);
@@ -112,31 +184,44 @@ final class Snapshots {
     ///
     /// @return the snapshot; or the newest, if that is newer already
     Whole complete(Path made, Manifest manifest) throws IOException {
-        for (ReplicatedState.CheckpointFile file : manifest.files()) {
-            Path path = made.resolve(Manifest.checkedName(file.name()));
-            if (Files.size(path) != file.length()) {
-                throw new IOException(path + " has " + Files.size(path) + " bytes, not " + file.length());
-            }
-            Durable.syncFile(path);
+        SnapshotBuilder files = new SnapshotBuilder(made);
+        for (CheckpointFile file : manifest.files()) {
+            files.add(file);
         }
-        Durable.write(made.resolve(Manifest.NAME), manifest.encode());
-        Durable.syncFolders(made);
+        return complete(files, manifest.position());
+    }
+
+    /// The same. It replaces one at the same position, whose files may have been compacted or repaired since.
+    Whole complete(SnapshotBuilder files, Position position) throws IOException {
+        Manifest manifest = new Manifest(position, files.finish());
+        Durable.write(files.folder().resolve(Manifest.NAME), manifest.encode());
         lock.lock();
         try {
-            Position position = manifest.position();
-            if (newestIndex() >= position.index()) {
-                Durable.deleteTree(made);
+            if (newestIndex() > position.index()) {
+                Durable.deleteTree(files.folder());
                 return newest;
             }
-            Path target = folder.resolve(String.format("%019d-%d", position.index(), position.term()));
-            Files.move(made, target, StandardCopyOption.ATOMIC_MOVE);
+            if (configuration != null) {
+                RaftMeta.save(folder.getParent(), configuration);
+            }
+            String name = String.format("%019d-%d", position.index(), position.term());
+            Path target = folder.resolve(Files.exists(folder.resolve(name)) ? name + ".1" : name);
+            Files.move(files.folder(), target, StandardCopyOption.ATOMIC_MOVE);
             Durable.syncFolder(folder);
-            whole.put(position.index(), new Whole(position, target));
-            noteNewest();
+            links.put(target, files.linked());
+            Optional.ofNullable(spare.getAndSet(null)).ifPresent(retired::add);
+            put(manifest, target);
             return newest;
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Renames it first: a folder with a snapshot's name must be whole.
+    private void retire(Whole old) throws IOException {
+        Path renamed = Files.move(old.folder(), scratch(), StandardCopyOption.ATOMIC_MOVE);
+        retired.add(new Reusable(renamed, Objects.requireNonNullElse(links.remove(old.folder()), Set.of())));
+        Durable.syncFolder(folder);
     }
 
     /// Deletes the snapshots that nobody needs.
@@ -147,13 +232,31 @@ final class Snapshots {
             for (Whole old : List.copyOf(whole.values())) {
                 long index = old.position().index();
                 if (index < newestIndex() && !sending.containsKey(index)) {
+                    retire(old);
                     whole.remove(index);
-                    Durable.deleteTree(old.folder());
                 }
+            }
+            for (Reusable old = retired.poll(); old != null; old = retired.poll()) {
+                recycle(old);
             }
         } finally {
             lock.unlock();
         }
+    }
+
+    private void recycle(Reusable old) throws IOException {
+        Set<CheckpointFile> shared = new HashSet<>(old.links());
+        shared.retainAll(newest().map(now -> links.get(now.folder())).orElse(Set.of()));
+        if (shared.isEmpty() || spare.get() != null) {
+            Durable.deleteTree(old.folder());
+            return;
+        }
+        for (CheckpointFile file : Manifest.read(old.folder()).files()) {
+            if (!shared.contains(file)) {
+                Files.deleteIfExists(old.folder().resolve(file.name()));
+            }
+        }
+        spare.set(new Reusable(old.folder(), shared));
     }
 
     /// The lowest index up to which the log may be purged: that of the oldest snapshot in use.

@@ -19,7 +19,25 @@ final class Stuck {
     /// without a leader is no fault of theirs.
     private static final int OTHER_TIMEOUTS = 50;
 
-    private Stuck() {}
+    private static final Duration RESTART_AGAIN = Duration.ofSeconds(15);
+    private static final Duration RESTART_AGAIN_MAX = Duration.ofMinutes(5);
+
+    private long restartedAt = System.nanoTime() - RESTART_AGAIN_MAX.toNanos();
+    private int restarts;
+
+    /// Why the member's server should be restarted now, if it should: more rarely each time. For one thread.
+    Optional<String> restartDue(RaftServer.Division division, MemberId self, Duration electionMax) {
+        Optional<String> how = look(division, self, electionMax);
+        long since = System.nanoTime() - restartedAt;
+        if (how.isEmpty()) {
+            restarts = since > RESTART_AGAIN_MAX.toNanos() ? 0 : restarts;
+        } else if (since > Math.min(RESTART_AGAIN.toNanos() << Math.min(restarts, 10), RESTART_AGAIN_MAX.toNanos())) {
+            restartedAt = System.nanoTime();
+            restarts++;
+            return how;
+        }
+        return Optional.empty();
+    }
 
     /// How a member is stuck, if it is.
     static Optional<String> look(RaftServer.Division division, MemberId self, Duration electionMax) {

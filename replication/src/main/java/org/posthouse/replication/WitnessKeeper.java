@@ -1,7 +1,6 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +81,7 @@ final class WitnessKeeper implements Keeper {
     }
 
     @Override
-    public void checkpointMade(Path made, Manifest manifest) {
+    public void checkpointMade(SnapshotBuilder files, Position position, ReplicatedState.PendingCheckpoint rest) {
         throw new IllegalStateException(group + ": a witness was made to take a checkpoint");
     }
 

@@ -237,6 +237,11 @@ final class TestCluster implements AutoCloseable {
         }
 
         @Override
+        public long backlog(MemberId leader, GroupName group, long index, boolean hold) throws IOException {
+            return nodes.get(leader.node()).host.backlog(group, index, Optional.empty());
+        }
+
+        @Override
         public InputStream file(MemberId from, GroupName group, long index, String name, long offset)
                 throws IOException {
             return nodes.get(from.node()).host.snapshotFile(group, index, name, offset);
