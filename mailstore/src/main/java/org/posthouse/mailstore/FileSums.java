@@ -57,17 +57,4 @@ final class FileSums {
             }
         });
     }
-
-    /// A hard link, or a copy where the file system makes none (another device, a limit).
-    static void linkOrCopy(Path from, Path to) throws IOException {
-        try {
-            Files.createLink(to, from);
-        } catch (UnsupportedOperationException | IOException e) {
-            StorageGroup.LOG.debug("copying {} because it cannot be linked", from, e);
-            Files.copy(from, to);
-            try (FileChannel channel = FileChannel.open(to, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-        }
-    }
 }

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.replication.DiskCheck;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
@@ -66,6 +67,7 @@ final class Index implements AutoCloseable {
     private final WriteOptions atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
     private final WriteOptions patiently = new WriteOptions().setDisableWAL(true);
     private final RocksDB db;
+    private final Set<View> scanViews = ConcurrentHashMap.newKeySet();
     private long unflushedBytes; // of the applying thread
 
     /// Called for each row of a scan.
@@ -108,6 +110,7 @@ final class Index implements AutoCloseable {
                 .setMaxBytesForLevelBase(64L << 20)
                 .setMaxBackgroundJobs(2)
                 .setMaxOpenFiles(128)
+                .setMaxManifestFileSize(4L << 20) // each snapshot copies it
                 .setStatsDumpPeriodSec(0)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(1L << 20)
@@ -275,8 +278,12 @@ final class Index implements AutoCloseable {
 
     /// A view of all rows at this moment.
     View view() {
+        return view(true);
+    }
+
+    private View view(boolean cached) {
         Snapshot snapshot = db.getSnapshot();
-        ReadOptions reading = new ReadOptions().setSnapshot(snapshot);
+        ReadOptions reading = new ReadOptions().setSnapshot(snapshot).setFillCache(cached);
         return new View() {
             @Override
             public byte[] get(byte[] key) {
@@ -313,12 +320,35 @@ final class Index implements AutoCloseable {
         }
     }
 
-    /// Hard links of all files, flushed before, in a new folder.
-    void checkpoint(Path into) throws IOException {
-        try (Checkpoint checkpoint = Checkpoint.create(db)) {
-            checkpoint.createCheckpoint(into.toString());
+    /// A view for long scans. It bypasses the cache, and is closed with the index at the latest.
+    View scanView() {
+        View view = view(false);
+        scanViews.add(view);
+        return view;
+    }
+
+    void release(View scanView) {
+        if (scanViews.remove(scanView)) {
+            scanView.close();
+        }
+    }
+
+    /// The files that make up the flushed index. None of them is deleted before [#releaseFiles].
+    RocksDB.LiveFiles holdFiles() {
+        try {
+            db.disableFileDeletions();
+            return db.getLiveFiles(false);
         } catch (RocksDBException e) {
-            throw new IOException("the index in " + folder + " cannot be linked: " + e.getMessage(), e);
+            releaseFiles();
+            throw failed(e);
+        }
+    }
+
+    void releaseFiles() {
+        try {
+            db.enableFileDeletions();
+        } catch (RocksDBException e) {
+            throw failed(e);
         }
     }
 
@@ -383,6 +413,7 @@ final class Index implements AutoCloseable {
             beforeFlush.run();
             flush(true);
         } finally {
+            scanViews.forEach(this::release);
             db.close();
             closeOptions();
         }

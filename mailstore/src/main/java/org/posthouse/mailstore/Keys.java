@@ -36,6 +36,9 @@ import java.util.UUID;
 /// | `X` | mailbox, reader, 0, uid without its last eight bits | the marks, as a [FlagPage] |
 /// | `Y` | user, 0, name | a subscription |
 /// | `Z` | staged id | [Rows.StagedRow] |
+/// | `j` | user, 0, key | a row of the user's JMAP index ([AccountRows]), local |
+/// | `k` | user | that index' header, local |
+/// | `w` | body | nothing: a copy could not get it ([MissingBodies]), local |
 final class Keys {
     static final byte[] META = {'A'};
     static final byte BODY = 'B';
@@ -63,8 +66,18 @@ final class Keys {
     static final byte MARKS = 'X';
     static final byte SUBSCRIPTION = 'Y';
     static final byte STAGED = 'Z';
+    static final byte MISSING = 'w';
 
     private Keys() {}
+
+    /// Whether a table is each replica's own. New local tables take a lower-case letter.
+    static boolean isLocal(byte table) {
+        return table == META[0] || table == SEGMENT || table == SUMMARY || table == PLACE || table >= 'a';
+    }
+
+    static byte[] missing(long body) {
+        return longKey(MISSING, body);
+    }
 
     static byte[] body(long body) {
         return longKey(BODY, body);

@@ -44,8 +44,7 @@ final class LinkedSnapshot implements StoreSnapshot {
             LinkedSnapshot snapshot = new LinkedSnapshot(folder, replica.settings());
             try {
                 long least = replica.applied().index();
-                replica.prepareCheckpoint();
-                replica.checkpoint(folder);
+                replica.linkInto(folder);
                 if (snapshot.group.open().index() < least) { // what cannot be opened starts empty
                     throw new IOException("the replica in " + replica.folder() + " is damaged; see the node's log");
                 }

@@ -1,26 +1,21 @@
 package org.posthouse.mailstore;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.replication.DiskCheck;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState;
+import org.posthouse.replication.SnapshotBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,21 +34,22 @@ import org.slf4j.LoggerFactory;
 /// for writing while they are opened, replaced or closed. Take `life` before `state`.
 public final class StorageGroup implements ReplicatedState {
     static final Logger LOG = LoggerFactory.getLogger("org.posthouse.mailstore");
-    private static final int DIGEST_STEP = 100;
-    private static final int DIGESTS_KEPT = 64;
+
+    private static final long DELETED_BYTES_MAX = 1L << 30;
 
     private final Path folder;
     private final StoreMemory memory;
     private final StoreSettings settings;
     private final Gate gate;
     private final Views views;
+    private final WorkingCopy workingCopy;
     private final KnownMailboxes knownMailboxes = new KnownMailboxes();
     private final PublicReads publicReads = new PublicReads(this);
     final ReentrantLock state = new ReentrantLock();
     private final ReentrantReadWriteLock life = new ReentrantReadWriteLock();
     private final Watchers watchers = new Watchers();
-    private final Map<String, Integer> tableSums = new ConcurrentHashMap<>();
-    private final Deque<Digest> digests = new ArrayDeque<>(); // under state
+    private final AtomicLong deletedBytes = new AtomicLong(); // that the newest snapshot still holds
+    private final RecentDigests digests = new RecentDigests(); // under state
     private final HotRows hotRows = new HotRows(); // under state
     private final WriteBehind writeBehind = new WriteBehind(this::syncIfOpen); // under state
     private volatile Index index; // under life
@@ -72,6 +68,7 @@ public final class StorageGroup implements ReplicatedState {
         this.memory = memory;
         this.settings = settings;
         this.gate = gate;
+        this.workingCopy = new WorkingCopy(this, folder, memory);
         this.views = new Views(settings.viewMessagesMax());
     }
 
@@ -168,7 +165,7 @@ public final class StorageGroup implements ReplicatedState {
     }
 
     /// Crash rule 1. Runs on RocksDB's thread before it writes a memtable, and for [WriteBehind].
-    private void syncIfOpen() {
+    void syncIfOpen() {
         Segments open = segments; // closed after the index, and synced then
         try {
             if (open != null) {
@@ -189,6 +186,7 @@ public final class StorageGroup implements ReplicatedState {
     @Override
     public void close() {
         gate.closed("the storage group was closed on this node");
+        workingCopy.close();
         life.writeLock().lock();
         try {
             try {
@@ -218,7 +216,7 @@ public final class StorageGroup implements ReplicatedState {
             if (position.index() <= meta.applied.index()) {
                 throw new IllegalStateException("entry " + position + " comes after " + meta.applied);
             }
-            noteDigests(position.index());
+            digests.note(meta, position.index());
             closeSegmentIfFull();
             Meta next = meta.copy();
             next.applied = position;
@@ -312,7 +310,7 @@ public final class StorageGroup implements ReplicatedState {
     }
 
     /// Closes the open segment: one batch of its own, so that it stays closed if the next entry is refused.
-    private void closeSegment() {
+    void closeSegment() {
         Segments.Closed closed = segments.closeOpen();
         try (Transaction rows = new Transaction(index, hotRows)) {
             Meta next = meta.copy();
@@ -335,7 +333,7 @@ public final class StorageGroup implements ReplicatedState {
     public void advance(Position position) {
         state.lock();
         try {
-            noteDigests(position.index());
+            digests.note(meta, position.index());
             meta.applied = position;
             applied = position;
         } finally {
@@ -359,38 +357,11 @@ public final class StorageGroup implements ReplicatedState {
         return applied;
     }
 
-    // ---- the digest
-
-    private void noteDigests(long nextIndex) {
-        long multiple = Math.floorDiv(meta.applied.index(), (long) DIGEST_STEP) * DIGEST_STEP + DIGEST_STEP;
-        // Every multiple from what is applied up to before the next entry has the state as it is now.
-        if (Math.floorMod(meta.applied.index(), DIGEST_STEP) == 0) {
-            multiple = meta.applied.index();
-        }
-        long value = 0;
-        boolean known = false;
-        long last = Math.floorDiv(nextIndex - 1, (long) DIGEST_STEP) * DIGEST_STEP;
-        for (long at = Math.max(multiple, last - (long) DIGESTS_KEPT * DIGEST_STEP); at <= last; at += DIGEST_STEP) {
-            if (!known) {
-                value = meta.digest + meta.logicalHash();
-                known = true;
-            }
-            digests.addLast(new Digest(at, value));
-            if (digests.size() > DIGESTS_KEPT) {
-                digests.removeFirst();
-            }
-        }
-    }
-
-    /// The digest as of now, and before it those at the last multiples of 1,000 entries applied since the start:
-    /// so that replicas can be compared at an equal index.
+    /// The digest as of now, and before it some recent ones ([RecentDigests]).
     public List<Digest> digests() {
         state.lock();
         try {
-            List<Digest> all = new ArrayList<>(digests);
-            all.removeIf(digest -> digest.index() == meta.applied.index());
-            all.add(new Digest(meta.applied.index(), meta.digest + meta.logicalHash()));
-            return all;
+            return digests.list(meta);
         } finally {
             state.unlock();
         }
@@ -399,60 +370,74 @@ public final class StorageGroup implements ReplicatedState {
     // ---- checkpoints
 
     @Override
-    public void prepareCheckpoint() throws IOException {
-        life.readLock().lock();
+    public void prepareCheckpoint() {
+        Lock using = use();
         try {
             index.flush(true);
-            for (String table : index.tables()) {
-                if (!tableSums.containsKey(table)) {
-                    Path file = index.folder().resolve(table);
-                    if (Files.exists(file)) { // else RocksDB has merged it away meanwhile
-                        tableSums.put(table, FileSums.crc32c(file));
-                    }
-                }
-            }
         } finally {
-            life.readLock().unlock();
+            using.unlock();
         }
     }
 
     @Override
     public List<CheckpointFile> checkpoint(Path into) throws IOException {
-        life.readLock().lock();
+        SnapshotBuilder files = new SnapshotBuilder(into);
+        freeze(files).finish();
+        return files.finish();
+    }
+
+    @Override
+    public PendingCheckpoint beginCheckpoint(SnapshotBuilder into) throws IOException {
+        long deleted = deletedBytes.get();
+        StoreCheckpoint checkpoint = freeze(into);
+        return () -> {
+            checkpoint.finish();
+            deletedBytes.addAndGet(-deleted);
+        };
+    }
+
+    /// Links the files into an empty folder, to be opened there. Unlike [#checkpoint], it reads none of them.
+    void linkInto(Path empty) throws IOException {
+        SnapshotBuilder files = SnapshotBuilder.withoutChecksums(empty);
+        prepareCheckpoint();
+        freeze(files).finish();
+        files.finish();
+    }
+
+    private StoreCheckpoint freeze(SnapshotBuilder into) throws IOException {
+        Lock using = use();
         state.lock();
         try {
             closeSegment();
             index.flush(true);
             sync();
-            index.checkpoint(into.resolve("index"));
-            List<CheckpointFile> files = new ArrayList<>();
-            try (Stream<Path> linked = Files.list(into.resolve("index"))) {
-                for (Path file : linked.sorted().toList()) {
-                    String name = file.getFileName().toString();
-                    Integer sum = tableSums.get(name);
-                    files.add(new CheckpointFile(
-                            "index/" + name, Files.size(file), sum == null ? FileSums.crc32c(file) : sum));
-                }
-            }
-            tableSums.keySet().retainAll(index.tables());
-            Path to = Files.createDirectories(into.resolve("segments"));
-            SegmentTable.forEach(index, (number, row) -> {
-                Path from = segments.file(number);
-                Path link = to.resolve(from.getFileName().toString());
-                try {
-                    FileSums.linkOrCopy(from, link);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-                files.add(new CheckpointFile("segments/" + link.getFileName(), row.length(), row.crc32c()));
-            });
-            return files;
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
+            return new StoreCheckpoint(this, into);
         } finally {
             state.unlock();
-            life.readLock().unlock();
+            using.unlock();
         }
+    }
+
+    /// Notes that segments were deleted. Their space is free only after the next snapshot.
+    ///
+    /// @param urgent whether that snapshot is due now
+    void segmentsDeleted(long bytes, boolean urgent) {
+        deletedBytes.addAndGet(urgent ? DELETED_BYTES_MAX : bytes);
+    }
+
+    @Override
+    public boolean wantsSnapshot() {
+        return deletedBytes.get() >= DELETED_BYTES_MAX;
+    }
+
+    /// Whether a copy from another replica shares the segments, so that compacting them would free nothing.
+    public boolean beingReplaced() {
+        return WorkingCopy.exists(folder);
+    }
+
+    /// Where a copy from another replica is made.
+    public WorkingCopy workingCopy() {
+        return workingCopy;
     }
 
     @Override
@@ -463,21 +448,7 @@ public final class StorageGroup implements ReplicatedState {
         try {
             closeFiles();
             empty();
-            tableSums.clear();
-            for (String part : List.of("segments", "index")) {
-                Path to = Files.createDirectories(folder.resolve(part));
-                try (Stream<Path> files = Files.list(from.resolve(part))) {
-                    for (Path file : files.toList()) {
-                        Path target = to.resolve(file.getFileName().toString());
-                        if (file.toString().endsWith(".seg") || file.toString().endsWith(".sst")) {
-                            FileSums.linkOrCopy(file, target);
-                        } else {
-                            Files.copy(file, target); // RocksDB may write to these
-                        }
-                    }
-                }
-                FileSums.syncFolder(to);
-            }
+            StoreCheckpoint.restore(from, folder);
             String distrust = openFiles();
             if (distrust != null || meta.applied.index() > position.index()) {
                 throw new IOException("the snapshot in " + from + " cannot be used: "
@@ -571,6 +542,28 @@ public final class StorageGroup implements ReplicatedState {
         rows.gather();
         noteSegment(meta);
         rows.commit(meta);
+    }
+
+    /// Changes rows in one batch, outside the log and the digest.
+    void overwrite(Consumer<Work> change) {
+        Lock using = use();
+        state.lock();
+        try (Transaction rows = new Transaction(index, hotRows)) {
+            Work work = new Work(index, segments, rows, meta.copy(), meta.applied.index(), _ -> false);
+            change.accept(work);
+            commit(work);
+            closeSegmentIfFull();
+        } finally {
+            state.unlock();
+            using.unlock();
+        }
+    }
+
+    /// In a working copy: takes over the position and counters of the replica whose rows it now has.
+    void adopt(Meta source) {
+        Meta next = source.copy();
+        next.segmentLive = meta.segmentLive;
+        meta = next;
     }
 
     /// The latch of this replica.

@@ -39,7 +39,7 @@ final class ReplicaTest {
     }
 
     /// Every message of every mailbox, body included.
-    private static Map<String, Integer> everything(StorageGroup group) {
+    static Map<String, Integer> everything(StorageGroup group) {
         Reads reads = new Reads(group);
         Map<String, Integer> found = new TreeMap<>();
         for (String user : Workload.USERS) {

@@ -1,0 +1,81 @@
+package org.posthouse.mailstore;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+
+/// Reads frozen rows in key order, a page at a time, and holds no lock between pages.
+final class RowCursor {
+    /// Sorts after every key.
+    static final byte[] END = {(byte) 0xff};
+
+    private static final byte[] ALL = {};
+    private static final int PAGE_ROWS = 2048;
+    private static final int PAGE_BYTES = 1 << 20;
+
+    record Row(byte[] key, byte[] value) {}
+
+    private final FrozenRows rows;
+    private final byte[] end;
+    private final boolean skipsLocal;
+    private final Deque<Row> page = new ArrayDeque<>();
+    private byte[] resumeAt; // null at the end
+    private int pageBytes;
+
+    private RowCursor(FrozenRows rows, byte[] from, byte[] end, boolean skipsLocal) {
+        this.rows = rows;
+        this.resumeAt = from;
+        this.end = end;
+        this.skipsLocal = skipsLocal;
+    }
+
+    /// The replicated rows from one key up to, but not including, another.
+    static RowCursor replicated(FrozenRows rows, byte[] from, byte[] end) {
+        return new RowCursor(rows, from, end, true);
+    }
+
+    /// The rest of the table that a key belongs to.
+    static RowCursor table(FrozenRows rows, byte... from) {
+        return new RowCursor(rows, from, new byte[] {(byte) (from[0] + 1)}, false);
+    }
+
+    /// The next row's key, or [#END].
+    byte[] key() {
+        while (page.isEmpty() && resumeAt != null) {
+            byte[] from = resumeAt;
+            resumeAt = null;
+            pageBytes = 0;
+            rows.scan(ALL, from, this::take);
+        }
+        return page.isEmpty() ? END : page.getFirst().key();
+    }
+
+    private boolean take(byte[] key, byte[] value) {
+        if (Arrays.compareUnsigned(key, end) >= 0) {
+            return false;
+        }
+        if (skipsLocal && Keys.isLocal(key[0])) {
+            resumeAt = new byte[] {(byte) (key[0] + 1)};
+        } else if (page.size() == PAGE_ROWS || pageBytes > PAGE_BYTES) {
+            resumeAt = key;
+        } else {
+            page.add(new Row(key, value));
+            pageBytes += value.length;
+        }
+        return resumeAt == null;
+    }
+
+    /// Whether the next row sorts before this key.
+    boolean before(byte[] key) {
+        return Arrays.compareUnsigned(key(), key) < 0;
+    }
+
+    boolean hasNext() {
+        return before(END);
+    }
+
+    /// After one of the methods above has found a row.
+    Row next() {
+        return page.removeFirst();
+    }
+}
