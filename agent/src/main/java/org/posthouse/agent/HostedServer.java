@@ -13,11 +13,15 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Coverage;
+import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.DutyEffect;
 import org.posthouse.cluster.Facts;
+import org.posthouse.cluster.MailProperty;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.ReplicaView;
 import org.posthouse.cluster.ResourceType;
@@ -32,6 +36,7 @@ import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.WorkingCopy;
 import org.posthouse.replication.GroupListener;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.replication.GroupName;
@@ -60,6 +65,7 @@ final class HostedServer implements AutoCloseable {
     private final Upkeep upkeep = new Upkeep();
     private final Services services;
     private final BodyRepairs repairs;
+    private final Divergences divergences;
     private volatile Hosting hosting;
     private volatile SharedMail shared; // null unless this node has it
     private volatile boolean failed;
@@ -76,6 +82,7 @@ final class HostedServer implements AutoCloseable {
     /// @param bodies where other replicas' bodies come from
     /// @param names of users in the mail store
     /// @param storeLevel that every node can apply by
+    /// @param clusterSettings as of now
     /// @param halt ends this process
     record Surroundings(
             String node,
@@ -91,6 +98,7 @@ final class HostedServer implements AutoCloseable {
             BodyRepairs.Source bodies,
             StoreNames names,
             IntSupplier storeLevel,
+            Supplier<ClusterSettings> clusterSettings,
             NodeSettings.Halt halt) {}
 
     /// A replica in use.
@@ -103,6 +111,7 @@ final class HostedServer implements AutoCloseable {
     HostedServer(String name, Surroundings around) {
         this.name = name;
         this.around = around;
+        this.divergences = new Divergences(around.folder().getParent(), name);
         this.store = new LocalStore(name, around.names());
         this.repairs = new BodyRepairs(
                 name, around.folder().resolveSibling("repair"), this::group, this::others, around.bodies());
@@ -161,7 +170,7 @@ final class HostedServer implements AutoCloseable {
     }
 
     /// Nodes that hold the other replicas.
-    private List<String> others() {
+    List<String> others() {
         return member().stream()
                 .filter(member -> shared == null)
                 .flatMap(member -> member.view().members().stream())
@@ -169,6 +178,18 @@ final class HostedServer implements AutoCloseable {
                 .filter(node -> !node.equals(around.node()))
                 .distinct()
                 .toList();
+    }
+
+    List<MemberId> voters() {
+        return member().stream()
+                .flatMap(member -> member.view().members().stream())
+                .filter(member -> member.role() == Member.Role.VOTER)
+                .map(Member::id)
+                .toList();
+    }
+
+    Divergences divergences() {
+        return divergences;
     }
 
     private GroupName groupName() {
@@ -190,6 +211,11 @@ final class HostedServer implements AutoCloseable {
     void join(int incarnation, boolean witness) throws IOException {
         LOG.info("{}: joining its storage group as {}.{}, to be filled", name, around.node(), incarnation);
         end(true);
+        if (witness) {
+            deleteMail();
+        } else {
+            WorkingCopy.keepAsBase(around.folder().resolve(name));
+        }
         around.remembered().hold(name, incarnation, witness);
         beginReplica(incarnation, (replica, listener) -> around.host()
                 .join(groupName(), new MemberId(around.node(), incarnation), replica, listener));
@@ -199,6 +225,10 @@ final class HostedServer implements AutoCloseable {
     void reopen() {
         int incarnation = around.remembered().held(name).orElseThrow();
         try {
+            if (divergences.isOutvoted(incarnation)) {
+                failed = true;
+                return;
+            }
             if (!around.host().has(groupName())) {
                 throw new IOException("its folder is gone");
             }
@@ -230,6 +260,7 @@ final class HostedServer implements AutoCloseable {
     void leave() throws IOException {
         LOG.info("{}: leaving its storage group; the replica here is deleted", name);
         end(true);
+        deleteMail();
         around.remembered().drop(name);
     }
 
@@ -251,6 +282,7 @@ final class HostedServer implements AutoCloseable {
         }
         deleteTree(
                 around.folder().resolveSibling("fulltext").resolve(name)); // what services made of it can be made anew
+        divergences.resolved();
         around.remembered().drop(name);
         failed = false;
         around.changed().run();
@@ -351,6 +383,7 @@ final class HostedServer implements AutoCloseable {
         });
         failed = false;
         GroupMember member = beginning.begin(group, new Listener(Optional.of(gate)));
+        keepLog(member);
         StoreService service = new StoreService(group, member, System::currentTimeMillis, around.storeLevel());
         hosting = new Hosting(incarnation, member, Optional.of(new Mail(group, service)));
         store.behind(service);
@@ -391,12 +424,14 @@ final class HostedServer implements AutoCloseable {
         }
     }
 
-    private void end(boolean delete) throws IOException {
+    private void end(boolean deleteLog) throws IOException {
         endHosting();
-        around.host().leave(groupName(), delete);
-        if (delete) {
-            deleteTree(around.folder().resolve(name));
-        }
+        around.host().leave(groupName(), deleteLog);
+    }
+
+    private void deleteMail() throws IOException {
+        divergences.leaving(around.folder().resolve(name));
+        deleteTree(around.folder().resolve(name));
     }
 
     private void endHosting() {
@@ -451,13 +486,27 @@ final class HostedServer implements AutoCloseable {
     /// Lets due housekeeping be done, and the services be looked after; returns at once.
     void tick(Retention retention) {
         owned().ifPresent(this::raise);
+        member().ifPresent(this::keepLog);
         services.tick();
         if (!failed) {
             upkeep.tick(retention);
         }
     }
 
+    /// Log for absent replicas gives way before the disk counts as full.
+    private void keepLog(GroupMember member) {
+        ClusterSettings settings = around.clusterSettings().get();
+        Disk full = new Disk(0, around.folder().toFile().getTotalSpace(), 0, 0, "");
+        member.keepLog(
+                Long.parseLong(settings.value(MailProperty.CATCH_UP_LOG_MEGABYTES)) << 20, full.shortBytes(settings));
+    }
+
     // ---- what others are told
+
+    /// Of the replica here. Never waits for the disk.
+    ReplicaCondition condition() {
+        return new ReplicaCondition(member().flatMap(GroupMember::catchUp), upkeep.scrub(), divergences.condition());
+    }
 
     /// Empty if there is no replica here, and none is remembered.
     Optional<ReplicaView> view() {

@@ -78,6 +78,7 @@ public final class NodeAgent implements AutoCloseable {
     private final Leases leases;
     private final ClusterMember cluster;
     private final HostedServers servers;
+    private final ReplicaChecks checks;
     private final TypeDeclaration declaration;
     private final LinkServer server;
     private final RatisHost host;
@@ -109,13 +110,15 @@ public final class NodeAgent implements AutoCloseable {
                 this::coordinator,
                 frontEnds::facts);
         memory = new StoreMemory();
-        SnapshotTransfer snapshots = new SnapshotTransfer(links, this::host);
+        CopyTransfer copies = new CopyTransfer(links, this::hosted, this::image);
+        SnapshotTransfer snapshots = new SnapshotTransfer(links, this::host, copies);
         BodyTransfer bodies = new BodyTransfer(links, this::group);
         host = RatisHost.start(replicationSettings(settings, snapshots));
         routes = new RouteAnnouncer(this::knownRoutes);
         leases = new Leases(settings.node(), links, new HolderClock(), process, this::leaseGranted);
         cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
         servers = new HostedServers(surroundings(bodies), types);
+        checks = new ReplicaChecks(links, servers);
         declaration = new TypeDeclaration(settings.node(), types, cluster);
         DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));
         duties = new Duties(this::followImage, this::view, worker);
@@ -124,7 +127,7 @@ public final class NodeAgent implements AutoCloseable {
         validation = new ScheduledValidation(settings.node(), cluster, links, tests);
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("agent-timer").factory());
-        register(settings.services(), snapshots, bodies);
+        register(settings.services(), snapshots, copies, bodies);
         server = LinkServer.start(
                 new InetSocketAddress(settings.host(), settings.linkPort()),
                 settings.identity(),
@@ -154,6 +157,7 @@ public final class NodeAgent implements AutoCloseable {
                 new StoreNames(() -> image().directory(), () -> cluster.linearizable(NEWEST_IMAGE_WITHIN)
                         .directory()),
                 () -> StoreLevels.of(image()),
+                () -> image().settings(),
                 settings.halt());
     }
 
@@ -175,13 +179,20 @@ public final class NodeAgent implements AutoCloseable {
         heartbeats.nudge();
     }
 
+    Optional<HostedServer> hosted(String virtualServer) {
+        return servers.known(virtualServer);
+    }
+
     private RatisHost host() {
         return host;
     }
 
-    private void register(LinkServices services, SnapshotTransfer snapshots, BodyTransfer bodies) {
+    private void register(LinkServices services, SnapshotTransfer snapshots, CopyTransfer copies, BodyTransfer bodies) {
         services.register(Heartbeats.KIND, LinkServices::nodes, heartbeats);
         services.register(SnapshotTransfer.KIND, LinkServices::nodes, snapshots);
+        services.register(SnapshotTransfer.BACKLOG, LinkServices::nodes, snapshots);
+        services.register(CopyTransfer.KIND, LinkServices::nodes, copies);
+        services.register(ReplicaChecks.KIND, LinkServices::nodes, checks);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
         services.register(Leases.KIND, LinkServices::nodes, leases);
         services.register(
@@ -219,6 +230,7 @@ public final class NodeAgent implements AutoCloseable {
             servers.get(group).reopen();
         }
         duties.start();
+        checks.start();
         validation.start();
         RemovedMail removed = new RemovedMail(servers, cluster);
         var unused = timer.scheduleWithFixedDelay(
@@ -511,6 +523,7 @@ public final class NodeAgent implements AutoCloseable {
     @Override
     public void close() {
         servers.all().forEach(each -> leaving.accept(each.name()));
+        checks.close();
         validation.close();
         routes.close();
         duties.close();

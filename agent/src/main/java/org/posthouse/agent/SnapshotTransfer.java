@@ -3,6 +3,9 @@ package org.posthouse.agent;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -11,23 +14,31 @@ import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
+import org.posthouse.link.UnknownKindException;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.MemberId;
+import org.posthouse.replication.Position;
 import org.posthouse.replication.RatisHost;
+import org.posthouse.replication.SnapshotBuilder;
 import org.posthouse.replication.SnapshotSource;
+import org.posthouse.replication.StateTransfer;
 
 /// Snapshots between nodes, as streams of kind `snapshot` ([PeerFiles]): without a field `file` the manifest, with it
-/// that file of the snapshot `index` from `offset` on.
+/// that file of the snapshot `index` from `offset` on. A call of kind `backlog` asks how much log follows `index`.
 final class SnapshotTransfer implements LinkService, SnapshotSource {
     static final String KIND = "snapshot";
-    private static final int MANIFEST_BYTES_MAX = 16 << 20;
+    static final String BACKLOG = "backlog";
+    private static final int MANIFEST_BYTES_MAX = 256 << 20;
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Links links;
+    private final CopyTransfer copies;
     private final Supplier<RatisHost> host;
 
     /// @param host asked for when a peer wants something
-    SnapshotTransfer(Links links, Supplier<RatisHost> host) {
+    SnapshotTransfer(Links links, Supplier<RatisHost> host, CopyTransfer copies) {
         this.links = links;
+        this.copies = copies;
         this.host = host;
     }
 
@@ -46,6 +57,31 @@ final class SnapshotTransfer implements LinkService, SnapshotSource {
                                 opening.field("file"),
                                 Long.parseLong(opening.field("offset")))
                 : new ByteArrayInputStream(host.get().snapshotManifest(group));
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+        Optional<String> holder = Optional.of(from.peer()).filter(_ -> Boolean.parseBoolean(head.field("hold")));
+        return Json.bytes(
+                host.get().backlog(new GroupName(head.field("group")), Long.parseLong(head.field("index")), holder));
+    }
+
+    @Override
+    public long backlog(MemberId leader, GroupName group, long index, boolean hold) throws IOException {
+        var fields = Map.of("group", group.value(), "index", Long.toString(index), "hold", Boolean.toString(hold));
+        try {
+            Link link = links.await("node:" + leader.node(), CALL_TIMEOUT);
+            return Json.read(
+                    link.call(new Opening(BACKLOG, new TreeMap<>(fields)), new byte[0], CALL_TIMEOUT), Long.class);
+        } catch (UnknownKindException _) {
+            return 0;
+        }
+    }
+
+    @Override
+    public Optional<Position> copy(MemberId leader, GroupName group, StateTransfer transfer, SnapshotBuilder into)
+            throws IOException {
+        return copies.copy(leader.node(), group.value(), transfer, into);
     }
 
     @Override

@@ -46,6 +46,7 @@ import org.posthouse.replication.RaftLimits;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
+import org.shredzone.acme4j.connector.Resource;
 
 /// A whole cluster in one process: real Ratis, real links with TLS, real stores; a service that only notes where it
 /// is online.
@@ -72,6 +73,9 @@ final class TestCluster implements AutoCloseable {
     final Map<String, UUID> ids = new ConcurrentHashMap<>();
     /// Who decides, if not the coordinator; for nodes that are started from now on.
     Optional<OwnershipAuthority> ownershipAuthority = Optional.empty();
+    /// For nodes that are started from now on. All nodes share this process and, in a build, a busy machine.
+    RaftLimits limits = RaftLimits.DEFAULTS.withElection(Duration.ofMillis(600), Duration.ofMillis(1200));
+
     private final Path folder;
     private final Authority authority;
     private final FirstPlan plan;
@@ -153,8 +157,7 @@ final class TestCluster implements AutoCloseable {
                 LINKS,
                 peers,
                 first,
-                // All nodes share this process and, in a build, a busy machine.
-                RaftLimits.DEFAULTS.withElection(Duration.ofMillis(600), Duration.ofMillis(1200)),
+                limits,
                 StoreSettings.defaults(),
                 reason -> {
                     throw new AssertionError(reason);

@@ -1,0 +1,161 @@
+package org.posthouse.agent;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailProperty;
+import org.posthouse.cluster.Witness;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
+import org.posthouse.link.UnknownKindException;
+import org.posthouse.mailstore.CopySource;
+import org.posthouse.mailstore.ReplicaCopy;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.replication.MemberId;
+import org.posthouse.replication.Position;
+import org.posthouse.replication.SnapshotBuilder;
+import org.posthouse.replication.StateTransfer;
+import org.posthouse.replication.Throttle;
+
+/// Copies of storage groups between nodes ([ReplicaCopy]): bulk streams of kind `copy` with the field `group`. The
+/// source first sends a zero.
+final class CopyTransfer implements LinkService {
+    static final String KIND = "copy";
+
+    /// Either side may scan much of its index between two messages. A lost peer is noticed by its link.
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
+
+    private final Links links;
+    private final Function<String, Optional<HostedServer>> servers;
+    private final Supplier<ClusterImage> image;
+    private final Throttle throttle = new Throttle();
+
+    CopyTransfer(Links links, Function<String, Optional<HostedServer>> servers, Supplier<ClusterImage> image) {
+        this.links = links;
+        this.servers = servers;
+        this.image = image;
+    }
+
+    @Override
+    public void stream(Link from, LinkStream stream) {
+        try {
+            String name = stream.opening().field("group");
+            StorageGroup group = servers.apply(name)
+                    .flatMap(HostedServer::group)
+                    .orElseThrow(() -> new IOException("no replica of " + name + " here"));
+            stream.readTimeout(READ_TIMEOUT);
+            stream.output().write(0);
+            stream.output().flush();
+            new CopySource(group, stream.input(), stream.output()).serve();
+            stream.finish();
+            stream.input().transferTo(OutputStream.nullOutputStream()); // until the receiver has read everything
+            stream.close();
+        } catch (IOException | RuntimeException e) {
+            stream.reset(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// As [org.posthouse.replication.SnapshotSource#copy].
+    Optional<Position> copy(String leader, String name, StateTransfer transfer, SnapshotBuilder into)
+            throws IOException {
+        Optional<HostedServer> hosted = servers.apply(name);
+        if (hosted.isEmpty() || name.equals(ClusterImage.CLUSTER_GROUP)) {
+            return Optional.empty();
+        }
+        HostedServer server = hosted.get();
+        StorageGroup replica = server.group().orElseThrow(() -> new IOException("the replica is not open yet"));
+        List<ReplicaCopy.Peer> others = server.others().stream()
+                .filter(node -> !node.equals(leader) && !Witness.is(image.get(), node))
+                .<ReplicaCopy.Peer>map(node -> new Source(node, server))
+                .toList();
+        try {
+            return Optional.of(new ReplicaCopy(replica, new Source(leader, server), others, transfer)
+                    .run(into, server.divergences().pending()));
+        } catch (UnknownKindException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// No limit applies while the other voters are no majority, since mail then waits for this copy.
+    private long bytesPerSecond(HostedServer server) {
+        List<MemberId> voters = server.voters();
+        long reachable = voters.stream()
+                .filter(voter -> links.link("node:" + voter.node()).isPresent())
+                .count();
+        return !voters.isEmpty() && reachable * 2 <= voters.size()
+                ? 0
+                : Long.parseLong(image.get().settings().value(MailProperty.COPY_MEGABYTES_PER_SECOND)) * 1_000_000;
+    }
+
+    private final class Source implements ReplicaCopy.Peer {
+        private final String node;
+        private final HostedServer server;
+
+        Source(String node, HostedServer server) {
+            this.node = node;
+            this.server = server;
+        }
+
+        @Override
+        public String name() {
+            return node;
+        }
+
+        @Override
+        public ReplicaCopy.Connection connect() throws IOException {
+            LinkStream stream =
+                    links.openBulk("node:" + node, new Opening(KIND, new TreeMap<>(Map.of("group", server.name()))));
+            try {
+                stream.readTimeout(READ_TIMEOUT);
+                if (stream.input().read() != 0) {
+                    throw new IOException(node + " closed the connection");
+                }
+            } catch (IOException | RuntimeException e) {
+                stream.close();
+                throw e;
+            }
+            return new ReplicaCopy.Connection(new Throttled(stream, server), stream.output());
+        }
+    }
+
+    private final class Throttled extends FilterInputStream {
+        private static final int STEP_BYTES = 256 << 10;
+
+        private final LinkStream stream;
+        private final HostedServer server;
+        private int uncounted;
+
+        Throttled(LinkStream stream, HostedServer server) {
+            super(stream.input());
+            this.stream = stream;
+            this.server = server;
+        }
+
+        @Override
+        public int read(byte[] into, int at, int length) throws IOException {
+            int count = in.read(into, at, length);
+            uncounted += Math.max(0, count);
+            if (uncounted >= STEP_BYTES) {
+                throttle.acquire(uncounted, bytesPerSecond(server));
+                uncounted = 0;
+            }
+            return count;
+        }
+
+        @Override
+        public void close() {
+            stream.close();
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
+import org.posthouse.mailstore.Digest;
+import org.posthouse.mailstore.MissingBodies;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.replication.GroupMember;
+import org.posthouse.replication.MemberId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks this node's replicas every few seconds: compares their digests with the other voters', by calls of kind
+/// `digests`, and clears up after a copy. A replica that is outvoted goes out of service, and so is refilled.
+final class ReplicaChecks implements LinkService, AutoCloseable {
+    static final String KIND = "digests";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecks.class);
+    private static final long ROUND_MILLIS = 5_000;
+    private static final int ROUNDS_PER_REPAIR = 60;
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Links links;
+    private final HostedServers servers;
+    private final NudgedLoop loop = new NudgedLoop("replica-checks", ROUND_MILLIS, this::round);
+    private final Set<String> undecided = new HashSet<>();
+    private long rounds;
+
+    ReplicaChecks(Links links, HostedServers servers) {
+        this.links = links;
+        this.servers = servers;
+    }
+
+    void start() {
+        loop.start();
+    }
+
+    /// Only replicas that know each other as members answer: after a forced recovery, others have a different log.
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) {
+        return Json.bytes(servers.known(head.field("group"))
+                .filter(server -> server.voters().contains(MemberId.parse(head.field("from"))))
+                .filter(server ->
+                        server.member().map(GroupMember::self).equals(Optional.of(MemberId.parse(head.field("to")))))
+                .flatMap(HostedServer::group)
+                .map(StorageGroup::digests)
+                .orElse(List.of()));
+    }
+
+    private void round() {
+        rounds++;
+        for (HostedServer server : servers.all()) {
+            try {
+                Optional<GroupMember> member = server.member();
+                Optional<StorageGroup> group = server.group();
+                if (member.isPresent() && group.isPresent() && member.get().upToDate()) {
+                    clearUp(server, member.get(), group.get());
+                    compare(server, member.get(), group.get());
+                }
+                server.divergences().refresh(undecided.contains(server.name()));
+            } catch (IOException | RuntimeException e) {
+                LOG.info("{}: checking the replica failed, will retry: {}", server.name(), e.toString());
+            }
+        }
+    }
+
+    private void clearUp(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
+        boolean copied = group.beingReplaced();
+        group.workingCopy().discard(server.divergences().pending());
+        if (!group.beingReplaced()
+                && !server.divergences().isOutvoted(member.self().incarnation())) {
+            server.divergences().resolved();
+        }
+        if (copied || rounds % ROUNDS_PER_REPAIR == 0) {
+            MissingBodies.requestRepair(group);
+        }
+    }
+
+    private void compare(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
+        List<MemberId> voters = server.voters();
+        List<Digest> own = group.digests();
+        List<List<Digest>> others = voters.stream()
+                .filter(voter -> !voter.equals(member.self()))
+                .map(voter -> ask(server.name(), member.self(), voter))
+                .toList();
+        switch (DigestVerdict.of(own, others, voters.size())) {
+            case UNKNOWN -> {}
+            case CONFIRMED -> undecided.remove(server.name());
+            case UNDECIDED -> {
+                if (undecided.add(server.name())) {
+                    LOG.error("{}: the replicas differ, and no majority shows which one is right", server.name());
+                }
+            }
+            case OUTVOTED -> {
+                undecided.remove(server.name());
+                try {
+                    server.divergences().outvoted(member.self().incarnation());
+                } finally {
+                    member.fail("its digest differs from the majority's; it will be refilled", null);
+                }
+            }
+        }
+    }
+
+    private List<Digest> ask(String group, MemberId from, MemberId to) {
+        var fields = new TreeMap<>(Map.of("group", group, "from", from.toString(), "to", to.toString()));
+        try {
+            Link link = links.await("node:" + to.node(), Duration.ZERO);
+            return List.of(Json.read(link.call(new Opening(KIND, fields), new byte[0], CALL_TIMEOUT), Digest[].class));
+        } catch (IOException e) {
+            LOG.debug("{}: no digests from {}", group, to, e);
+            return List.of();
+        }
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+}
