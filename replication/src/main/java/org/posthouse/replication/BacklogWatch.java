@@ -55,7 +55,10 @@ final class BacklogWatch {
 
     /// Whether a request's entries may be written. Called for heartbeats too.
     boolean admits(AppendEntriesRequestProto request) {
-        leaderCommit = request.getLeaderCommit();
+        // The leader lists itself first. The field `leaderCommit` reaches no further than the request's entries.
+        if (request.getCommitInfosCount() > 0) {
+            leaderCommit = request.getCommitInfos(0).getCommitIndex();
+        }
         return !refusing
                 || request.getEntriesCount() == 0
                 || !behind(request.getEntries(0).getIndex());

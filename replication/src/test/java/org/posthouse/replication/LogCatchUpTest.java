@@ -67,7 +67,9 @@ class LogCatchUpTest {
                 leader.propose("a");
                 Wait.until("n3 to have it", () -> away.ledger.count() == 1);
                 away.stop();
-                SnapshotTest.fill(leader, 1, 1_000);
+                for (int i = 1; i < 100; i++) { // large, so that a request holds few of them
+                    leader.propose("x".repeat(50_000));
+                }
                 disk.fill(4 << 20);
 
                 away.restart();
@@ -76,12 +78,13 @@ class LogCatchUpTest {
                         .catchUp()
                         .filter(now -> now.spaceNeeded() > 0)
                         .isPresent());
-                assertThat(away.member.catchUp().orElseThrow().bytesLeft()).isBetween(200_000L, 300_000L);
+                assertThat(away.member.catchUp().orElseThrow().bytesLeft()).isBetween(4_500_000L, 5_100_000L);
                 assertThat(away.ledger.count()).isEqualTo(1);
+                assertThat(away.member.upToDate()).isFalse();
                 disk.free();
                 Wait.until(
                         "n3 to catch up",
-                        () -> away.ledger.count() == 1_000
+                        () -> away.ledger.count() == 100
                                 && away.member.catchUp().isEmpty());
                 assertThat(away.events.failures).isEmpty();
             }
