@@ -9,7 +9,7 @@ final class EmailChanges extends MailMethod {
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
         MailAccount account = call.account(arguments);
         return account.read(index ->
-                StandardChanges.answer(account, arguments, index.state(), (from, to) -> account.history(from, to)
+                StandardChanges.answer(account, arguments, index.state(), (from, to) -> account.history(index, from, to)
                         .ofEmails()));
     }
 }

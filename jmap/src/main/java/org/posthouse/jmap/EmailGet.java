@@ -30,10 +30,7 @@ final class EmailGet extends MailMethod {
         EmailJson json = new EmailJson(call, arguments, DEFAULTS);
         Map<String, Optional<Email>> emails = new LinkedHashMap<>();
         String state = account.read(index -> {
-            Supplier<Collection<String>> all = () -> StandardGet.limited(index.emails().stream()
-                    .filter(IndexedEmail::shown)
-                    .map(email -> Ids.email(email.number))
-                    .toList());
+            Supplier<Collection<String>> all = () -> index.allIds(email -> Ids.email(email.number));
             StandardGet.ids(call, arguments, all)
                     .forEach(id -> emails.put(id, index.shown(id).map(IndexedEmail::snapshot)));
             return index.state();

@@ -17,13 +17,13 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MessageRow;
 
 /// The emails that changed after one state, and whether each was there in that state and in a later one. Made and
-/// used under the index' lock, at the cost of what changed.
+/// used within [MailAccount#read], at the cost of what changed.
 ///
 /// The store doesn't say when a message got `\Deleted`, only when it changed last. In doubt, an email is called
 /// destroyed though the client has already lost it, or created though the client has it: neither makes a copy
 /// wrong.
 final class EmailHistory {
-    private final EmailIndex index;
+    private final AccountIndex index;
     private final ModSeqs from;
     private final ModSeqs to;
     private final Map<Long, Touched> touched = new HashMap<>();
@@ -42,38 +42,38 @@ final class EmailHistory {
 
     /// @param to not later than the index
     /// @throws MethodException `cannotCalculateChanges`
-    EmailHistory(MailStore store, EmailIndex index, ModSeqs from, ModSeqs to) throws IOException {
+    EmailHistory(MailStore store, AccountIndex index, ModSeqs from, ModSeqs to) throws IOException {
         this.index = index;
         this.from = from;
         this.to = to;
         Set<ModSeqs.Key> keys = new TreeSet<>(from.used().mailboxes().keySet());
         keys.addAll(to.used().mailboxes().keySet());
         for (ModSeqs.Key key : keys) {
-            IndexedMailbox mailbox = index.mailbox(key) == null ? index.departed(key) : index.mailbox(key);
             long earliest = from.of(key) > 1 ? from.of(key) : to.of(key);
+            IndexedMailbox mailbox = index.history(key, from.of(key), earliest);
             if (mailbox == null || mailbox.modSeq < Math.max(from.of(key), to.of(key))) {
                 throw MethodException.cannotCalculateChanges("a mailbox has gone since, and what it held is not known");
             }
             for (Row row = mailbox.newest; row != null && row.modSeq > from.of(key); row = row.older) {
                 touch(row.email.number, row.email.thread);
             }
-            reachBack(store, mailbox, earliest);
-            expunged(store, mailbox, earliest);
+            reachBack(store, key, mailbox, earliest);
+            expunged(store, key, mailbox, earliest);
         }
     }
 
     /// Asks the store for expunges from before the index was made.
-    private static void reachBack(MailStore store, IndexedMailbox mailbox, long modSeq) {
+    private static void reachBack(MailStore store, ModSeqs.Key key, IndexedMailbox mailbox, long modSeq) {
         if (modSeq >= mailbox.goneAfter) {
             return;
         }
-        if (store.mailbox(mailbox.id()).isEmpty()) {
+        if (store.mailbox(key.id()).isEmpty()) {
             throw MethodException.cannotCalculateChanges("a mailbox has gone since, and what it held is not known");
         }
-        if (store.expunged(mailbox.id(), modSeq).count() > EmailIndex.GONE_MAX) {
+        if (store.expunged(key.id(), modSeq).count() > EmailIndex.GONE_MAX) {
             throw MethodException.cannotCalculateChanges("more than " + EmailIndex.GONE_MAX + " messages have gone");
         }
-        List<Gone> earlier = store.changes(mailbox.id(), modSeq).expunged().stream()
+        List<Gone> earlier = store.changes(key.id(), modSeq).expunged().stream()
                 .filter(gone -> gone.modSeq() <= mailbox.goneAfter)
                 .map(Gone::of)
                 .toList();
@@ -81,18 +81,18 @@ final class EmailHistory {
         mailbox.goneAfter = modSeq;
     }
 
-    private void expunged(MailStore store, IndexedMailbox mailbox, long afterModSeq) throws IOException {
-        ModSeqs.Key key = mailbox.seen.key();
+    private void expunged(MailStore store, ModSeqs.Key key, IndexedMailbox mailbox, long afterModSeq)
+            throws IOException {
         for (int at = mailbox.gone.size() - 1; at >= 0 && mailbox.gone.get(at).modSeq() > afterModSeq; at--) {
             Gone gone = mailbox.gone.get(at);
             boolean before = gone.wasThere(from.of(key));
             boolean after = gone.wasThere(to.of(key));
             if (before || after) {
                 if (gone.numbers() == null) {
-                    MessageRow row = store.message(mailbox.id(), gone.uid())
+                    MessageRow row = store.message(key.id(), gone.uid())
                             .orElseThrow(() -> MethodException.cannotCalculateChanges("this state is too old"));
                     gone = gone.with(
-                            row, index.collisions.numbers(store, List.of(row)).getFirst());
+                            row, index.collisions().numbers(store, List.of(row)).getFirst());
                     mailbox.gone.set(at, gone);
                 }
                 Touched email = touch(gone.numbers().email(), gone.numbers().thread());

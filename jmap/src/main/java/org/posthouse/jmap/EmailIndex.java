@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,25 +29,27 @@ import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.Computing;
 
+/// A whole account in memory, for what a [DiskIndex] cannot answer.
+///
 /// What the store keeps by mailbox and UID, by email and thread: for one account as one user sees it, in one
 /// generation of epochs. It is read once and then follows the store's changes. All of it is used under [#lock].
 ///
 /// Each step reads first and changes then, so a failure leaves it behind but never wrong.
-final class EmailIndex {
+final class EmailIndex implements AccountIndex {
     private static final int BATCH_ROWS = 500;
     private static final int ROUNDS_MAX = 4;
 
     /// Expunged messages that are remembered; earlier ones are asked of the store again.
     static final int GONE_MAX = 50_000;
 
-    /// After a failover, all who are online need their index at once.
+    /// After a failover, many may need their index at once.
     private static final Semaphore LARGE_READS = new Semaphore(2, true);
 
     final ReentrantLock lock = new ReentrantLock();
     final long generation;
     final QueryResults results = new QueryResults();
-    final IdCollisions collisions;
 
+    private final IdCollisions collisions;
     private final SortedMap<ModSeqs.Key, IndexedMailbox> mailboxes = new TreeMap<>();
     private final Map<ModSeqs.Key, IndexedMailbox> departed = new HashMap<>(); // deleted, or not readable any more
     private final Map<Long, IndexedEmail> emails = new HashMap<>();
@@ -65,49 +66,46 @@ final class EmailIndex {
 
     // ---- reading
 
-    MailboxTree tree() {
+    @Override
+    public MailboxTree tree() {
         return tree;
     }
 
-    /// How far it has come.
-    ModSeqs modSeqs() {
+    @Override
+    public ModSeqs modSeqs() {
         SortedMap<ModSeqs.Key, Long> known = new TreeMap<>();
         tree.all().forEach(each -> known.put(each.key(), 0L));
         mailboxes.forEach((key, mailbox) -> known.put(key, mailbox.modSeq));
         return new ModSeqs(generation, known);
     }
 
-    /// The state of emails, threads and queries.
-    String state() {
-        return modSeqs().used().state();
+    @Override
+    public IdCollisions collisions() {
+        return collisions;
     }
 
-    /// Null if the user can't read it.
-    IndexedMailbox mailbox(ModSeqs.Key key) {
-        return mailboxes.get(key);
+    @Override
+    public MailboxCounts counts(ModSeqs.Key key) {
+        return mailboxes.containsKey(key) ? mailboxes.get(key).counts : new MailboxCounts();
     }
 
-    /// One that the user could read before, with all its messages gone; or null.
-    IndexedMailbox departed(ModSeqs.Key key) {
-        return departed.get(key);
+    @Override
+    public IndexedMailbox history(ModSeqs.Key key, long changedAfter, long goneAfter) {
+        return mailboxes.getOrDefault(key, departed.get(key));
     }
 
-    /// Also those that are not shown.
-    Collection<IndexedEmail> emails() {
+    @Override
+    public Collection<IndexedEmail> emails() {
         return emails.values();
     }
 
-    /// Also one that is not shown; or null.
-    IndexedEmail email(long number) {
+    @Override
+    public IndexedEmail email(long number) {
         return emails.get(number);
     }
 
-    Optional<IndexedEmail> shown(String id) {
-        return Optional.ofNullable(emails.get(Ids.number('M', id))).filter(IndexedEmail::shown);
-    }
-
-    /// The emails of a thread in any order, also those that are not shown.
-    List<IndexedEmail> thread(long number) {
+    @Override
+    public List<IndexedEmail> thread(long number) {
         List<IndexedEmail> thread = new ArrayList<>(2);
         for (IndexedEmail email = threads.get(number); email != null; email = email.nextInThread) {
             thread.add(email);
@@ -128,9 +126,8 @@ final class EmailIndex {
 
     // ---- following the store
 
-    /// Catches up with all that was applied before this call.
+    /// Catches up with all that was applied before this call. Its [#collisions] have to be loaded.
     void follow(MailStore store, Supplier<MailboxTree> trees) throws IOException {
-        collisions.load(store, generation);
         if (gone() > GONE_MAX) {
             departed.clear();
             mailboxes.values().forEach(mailbox -> {
@@ -362,14 +359,14 @@ final class EmailIndex {
         for (IndexedEmail email = threads.get(thread); email != null; email = email.nextInThread) {
             boolean unread = email.unread();
             for (IndexedMailbox mailbox : email.mailboxes()) {
-                mailbox.totalEmails += sign;
-                mailbox.unreadEmails += unread ? sign : 0;
+                mailbox.counts.totalEmails += sign;
+                mailbox.counts.unreadEmails += unread ? sign : 0;
                 unreadIn.merge(mailbox, unread, Boolean::logicalOr);
             }
         }
         unreadIn.forEach((mailbox, unread) -> {
-            mailbox.totalThreads += sign;
-            mailbox.unreadThreads += unread ? sign : 0;
+            mailbox.counts.totalThreads += sign;
+            mailbox.counts.unreadThreads += unread ? sign : 0;
         });
     }
 }

@@ -23,16 +23,22 @@ final class EmailQuery extends MailMethod {
         MailAccount account = call.account(StandardQuery.ofQuery(arguments, "collapseThreads"));
         Optional<Long> needed = StandardQuery.needed(arguments);
         return account.read(index -> {
-            EmailSelection selection = new EmailSelection(call, account, index, texts.get(), arguments);
-            List<IndexedEmail> emails;
-            if (selection.reads() && needed.isPresent()) {
-                EmailSelection all = new EmailSelection(call, account, index, Optional.empty(), selection.unfiltered());
-                emails = first(needed.get(), selection, index.results.of(all));
-            } else {
-                emails = index.results.of(selection);
-            }
-            return StandardQuery.answer(call, account, arguments, index.state(), new Found(selection, emails));
+            StandardQuery.Results results =
+                    switch (index) {
+                        case DiskIndex disk -> MailboxListing.of(call, disk, arguments);
+                        case EmailIndex whole -> select(call, account, whole, arguments, needed);
+                    };
+            return StandardQuery.answer(call, account, arguments, index.state(), results);
         });
+    }
+
+    private Found select(Call call, MailAccount account, EmailIndex index, Arguments arguments, Optional<Long> needed) {
+        EmailSelection selection = new EmailSelection(call, account, index, texts.get(), arguments);
+        if (selection.reads() && needed.isPresent()) {
+            EmailSelection all = new EmailSelection(call, account, index, Optional.empty(), selection.unfiltered());
+            return new Found(selection, first(needed.get(), selection, index.results.of(all)));
+        }
+        return new Found(selection, index.results.of(selection));
     }
 
     /// Searches no further than to the end of the page, for those who search as they type.
@@ -49,7 +55,7 @@ final class EmailQuery extends MailMethod {
         return found;
     }
 
-    private record Found(EmailSelection selection, List<IndexedEmail> emails) implements StandardQuery.Results {
+    record Found(EmailSelection selection, List<IndexedEmail> emails) implements StandardQuery.Results {
         @Override
         public int size() {
             return emails.size();

@@ -26,26 +26,43 @@ final class EmailQueryChanges extends MailMethod {
         MailAccount account = call.account(StandardQuery.ofChanges(arguments, "collapseThreads"));
         String since = arguments.required("sinceQueryState");
         return account.read(index -> {
-            EmailSelection selection = new EmailSelection(call, account, index, texts.get(), arguments);
+            Query query = query(call, account, index, arguments);
             String state = index.state();
-            EmailHistory history = account.history(since, state);
+            EmailHistory history = account.history(index, since, state);
             Set<Long> changed = new TreeSet<>(history.emails());
-            if (selection.byThread()) {
+            if (query.byThread) {
                 history.threads().forEach(thread -> index.thread(thread).forEach(email -> changed.add(email.number)));
             }
-            List<IndexedEmail> results = index.results.of(selection);
+            StandardQuery.Results results = query.results.get();
             List<String> removed = new ArrayList<>();
             SortedMap<Integer, String> added = new TreeMap<>();
             for (long number : changed) {
                 if (history.mayHaveBeen(number)) {
                     removed.add(Ids.email(number));
                 }
-                int at = QueryResults.indexOf(selection, results, index.email(number));
+                int at = results.indexOf(Ids.email(number));
                 if (at >= 0) {
                     added.put(at, Ids.email(number));
                 }
             }
             return StandardQuery.changes(account, arguments, state, results.size(), removed, added);
         });
+    }
+
+    /// @param byThread as [EmailSelection#byThread]
+    private record Query(boolean byThread, Supplier<StandardQuery.Results> results) {}
+
+    private Query query(Call call, MailAccount account, AccountIndex index, Arguments arguments) {
+        return switch (index) {
+            case DiskIndex disk -> {
+                MailboxListing listing = MailboxListing.of(call, disk, arguments);
+                yield new Query(listing.collapses, () -> listing);
+            }
+            case EmailIndex whole -> {
+                EmailSelection selection = new EmailSelection(call, account, whole, texts.get(), arguments);
+                yield new Query(
+                        selection.byThread(), () -> new EmailQuery.Found(selection, whole.results.of(selection)));
+            }
+        };
     }
 }

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.posthouse.jmap.IndexedEmail.Row;
 import org.posthouse.mailstore.Action;
@@ -26,7 +27,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.Computing;
 
 /// Keeps different messages with the same number apart: [Ids] has only a checksum of their content, which an author can
-/// forge. Part of an [EmailIndex], and used under its lock.
+/// forge. Part of an [AccountIndex]; only an [EmailIndex] records holders, under its lock.
 ///
 /// Bodies that meet under one number are compared. If they differ, the content that was there first holds the number
 /// for good, and any other gets one from its SHA-256. A memo of the reader's names the holder, so that every owner
@@ -39,6 +40,7 @@ final class IdCollisions {
     static final int COMPARISONS_UNNOTED_MAX = 50;
 
     private static final long BYTES_UNNOTED_MAX = 16 << 20;
+    private static final String MEMOS = "jmap/id/";
     private static final int CHUNK_BYTES = 64 << 10;
 
     private final String user;
@@ -54,27 +56,80 @@ final class IdCollisions {
     /// Whether a holder has no memo, or a body was unreadable: then the next owner has to compare them all again.
     private boolean unsure;
 
+    /// Whether a damaged body is an error: numbers that go to disk would outlast its repair.
+    private boolean strict;
+
     IdCollisions(String user, String accountId) {
         this.user = user;
-        this.prefix = "jmap/id/" + accountId + "/";
+        this.prefix = MEMOS + accountId + "/";
+    }
+
+    /// The holders that are recorded for a personal account, to number emails by. It records none itself.
+    static IdCollisions recorded(MailStore store, String user) {
+        IdCollisions collisions = new IdCollisions(user, Ids.account(user));
+        collisions.loadHolders(store);
+        return collisions;
+    }
+
+    /// Makes a damaged body an error from now on.
+    IdCollisions strict() {
+        strict = true;
+        return this;
     }
 
     /// Before anything else.
     void load(MailStore store, long generation) {
         if (compared == null) {
-            Map<String, String> memos =
-                    new HashMap<>(store.memos().read(store.memos().tableOf(user), prefix, prefix, MEMOS_MAX + 1));
-            compared = Optional.ofNullable(memos.remove(prefix))
+            loadHolders(store);
+            compared = store.memos()
+                    .get(store.memos().tableOf(user), prefix)
                     .map(ModSeqs::named)
                     .filter(then -> then.generation() == generation)
                     .orElse(new ModSeqs(generation, new TreeMap<>()));
-            memos.forEach((key, digest) -> holders.put(Ids.number('M', key.substring(prefix.length())), digest));
         }
+    }
+
+    /// Of any account id with the same first letter, which tells personal from public: a personal id is a hash of the
+    /// user's address, which housekeeping does not know.
+    private void loadHolders(MailStore store) {
+        String kind = prefix.substring(0, MEMOS.length() + 1);
+        store.memos()
+                .read(store.memos().tableOf(user), kind, kind, 2 * MEMOS_MAX)
+                .forEach((key, digest) -> {
+                    if (!key.endsWith("/")) {
+                        holders.put(Ids.number('M', key.substring(key.lastIndexOf('/') + 1)), digest);
+                    }
+                });
+    }
+
+    /// The numbers that have a holder.
+    Set<Long> held() {
+        return holders.keySet();
+    }
+
+    /// Changes when the holders do.
+    long fingerprint() {
+        return (long) holders.hashCode() << 16 | holders.size();
+    }
+
+    /// The index on disk has compared the messages of this state, so they keep their numbers.
+    void comparedElsewhere(ModSeqs state) {
+        if (compared.mailboxes().entrySet().stream()
+                .allMatch(each -> each.getValue() <= state.mailboxes().getOrDefault(each.getKey(), Long.MAX_VALUE))) {
+            compared = state;
+        }
+    }
+
+    private void unreadable(StoreException e) {
+        if (strict && e.kind() == StoreException.Kind.CORRUPT) {
+            throw e;
+        }
+        Ids.requireLost(e);
     }
 
     /// As [Ids#of], as far as collisions are known.
     List<Ids.Numbers> numbers(MailStore store, List<MessageRow> rows) throws IOException {
-        List<Ids.Numbers> all = new ArrayList<>(Ids.of(store, rows));
+        List<Ids.Numbers> all = new ArrayList<>(Ids.of(store, rows, this::unreadable));
         for (int i = 0; i < rows.size() && !holders.isEmpty(); i++) {
             all.set(
                     i,
@@ -101,7 +156,7 @@ final class IdCollisions {
     }
 
     /// The number that a message will have once it is stored.
-    long foreseen(MailStore store, EmailIndex index, long wanted, String digest) throws IOException {
+    long foreseen(MailStore store, AccountIndex index, long wanted, String digest) throws IOException {
         long number = number(wanted, digest);
         IndexedEmail there = index.email(number);
         return there == null || digest(store, there.bodyId()).orElse(digest).equals(digest)
@@ -165,7 +220,7 @@ final class IdCollisions {
         }
     }
 
-    private boolean differ(MailStore store, long bodyId, long otherId) throws IOException {
+    boolean differ(MailStore store, long bodyId, long otherId) throws IOException {
         try (MailStore.Body body = store.bodies().open(bodyId);
                 MailStore.Body other = store.bodies().open(otherId);
                 InputStream one = body.stream(0, body.length());
@@ -179,21 +234,21 @@ final class IdCollisions {
             }
             return differ;
         } catch (StoreException e) {
-            Ids.requireLost(e);
+            unreadable(e);
             unsure = true;
             return false;
         }
     }
 
     /// Empty if the body is lost.
-    private static Optional<String> digest(MailStore store, long bodyId) throws IOException {
+    private Optional<String> digest(MailStore store, long bodyId) throws IOException {
         MessageDigest sha = Ids.sha256();
         try (MailStore.Body body = store.bodies().open(bodyId);
                 InputStream in = body.stream(0, body.length())) {
             in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha));
             return Optional.of(HexFormat.of().formatHex(sha.digest()));
         } catch (StoreException e) {
-            Ids.requireLost(e);
+            unreadable(e);
             return Optional.empty();
         }
     }

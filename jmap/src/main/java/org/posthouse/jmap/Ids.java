@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.posthouse.imap.Summarized;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.KeptBody;
@@ -82,6 +83,12 @@ final class Ids {
 
     /// Of some messages, in their order; also of expunged ones whose rows are still there.
     static List<Numbers> of(MailStore store, List<MessageRow> rows) throws IOException {
+        return of(store, rows, Ids::requireLost);
+    }
+
+    /// @param unreadable throws unless a body that cannot be read is to count as having no header
+    static List<Numbers> of(MailStore store, List<MessageRow> rows, Consumer<StoreException> unreadable)
+            throws IOException {
         long[] bodyIds = rows.stream().mapToLong(MessageRow::bodyId).toArray();
         Map<Long, Integer> checksums = checksums(store, bodyIds);
         List<Summarized> summaries = Summarized.of(store, bodyIds);
@@ -95,7 +102,7 @@ final class Ids {
                 messageId = Objects.toString(summaries.get(i).headers().first("Message-ID"), "");
                 thread = summaries.get(i).threadId().map(id -> number('T', id)).orElse(0L);
             } catch (StoreException e) {
-                requireLost(e);
+                unreadable.accept(e);
             }
             long email = emailNumber(
                     sha, row.internalDateSeconds(), row.size(), checksums.getOrDefault(row.bodyId(), 0), messageId);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.posthouse.mail.Flags;
@@ -61,6 +62,19 @@ final class IndexedEmail {
             this.email = new IndexedEmail(numbers, stored.internalDateSeconds(), stored.size());
         }
 
+        private Row(IndexedMailbox mailbox, DiskRows.Copy copy, IndexedEmail email) {
+            this.mailbox = mailbox;
+            this.uid = copy.uid();
+            this.bodyId = copy.bodyId();
+            this.savedModSeq = copy.savedModSeq();
+            this.modSeq = copy.modSeq();
+            this.shownFrom = copy.shownFrom();
+            this.shownUntil = copy.shownUntil();
+            this.flags = copy.flags();
+            this.email = email;
+            this.nextCopy = email.rows;
+        }
+
         void change(long newModSeq, Flags newFlags) {
             boolean was = shown();
             modSeq = newModSeq;
@@ -82,6 +96,17 @@ final class IndexedEmail {
         this.thread = numbers.thread();
         this.receivedAt = receivedAt;
         this.size = size;
+    }
+
+    /// As a [DiskIndex] has it.
+    ///
+    /// @param mailboxes by id in the store
+    static IndexedEmail of(DiskRows.EmailRow stored, Map<Long, IndexedMailbox> mailboxes) {
+        IndexedEmail email = new IndexedEmail(stored.numbers(), stored.receivedAt(), stored.size());
+        for (DiskRows.Copy copy : stored.copies()) {
+            email.rows = new Row(mailboxes.get(copy.mailbox()), copy, email);
+        }
+        return email;
     }
 
     /// One like it under another number, without messages.

@@ -11,7 +11,7 @@ import org.posthouse.mailstore.Changes;
 import org.posthouse.mailstore.MessageRow;
 
 /// A mailbox in an [EmailIndex], under whose lock it is read and changed: its messages by UID and by mod-sequence,
-/// and what was expunged from it.
+/// and what was expunged from it. A [DiskIndex] fills in only what a method asks for.
 final class IndexedMailbox {
     /// By UID.
     final List<Row> rows = new ArrayList<>();
@@ -21,7 +21,7 @@ final class IndexedMailbox {
 
     long goneAfter;
 
-    /// As it was when the index last looked.
+    /// As it was when the index last looked; null in the history from a [DiskIndex].
     JmapMailbox seen;
 
     /// Up to which it is known.
@@ -30,10 +30,7 @@ final class IndexedMailbox {
     /// The row that changed last.
     Row newest;
 
-    int totalEmails;
-    int unreadEmails;
-    int totalThreads;
-    int unreadThreads;
+    final MailboxCounts counts = new MailboxCounts();
 
     /// A message that was there from one mod-sequence until another.
     ///

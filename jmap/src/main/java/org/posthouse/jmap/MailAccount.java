@@ -14,18 +14,19 @@ import org.posthouse.mailstore.MessageRow;
 /// An account as one user sees it during one request, on one thread. It looks at the store when it is first asked,
 /// and again after [#changed]. What it tells counts once [MailStore#confirm] has returned.
 public final class MailAccount {
-    private static final Duration INDEX_WAIT_MAX = Duration.ofSeconds(60);
+    static final Duration INDEX_WAIT_MAX = Duration.ofSeconds(60);
 
     private final EmailIndexes indexes;
     private final EmailIndexes.Name name;
     private final String owner;
     private final MailStore store;
 
+    private final DiskAccount disk;
     private MailboxTree tree; // null until it is read
     private EmailIndex index; // null until it has caught up
 
-    interface Reading<T> {
-        T from(EmailIndex index) throws IOException;
+    interface Reading<I extends AccountIndex, T> {
+        T from(I index) throws IOException;
     }
 
     MailAccount(EmailIndexes indexes, EmailIndexes.Name name, String owner, MailStore store) {
@@ -33,6 +34,7 @@ public final class MailAccount {
         this.name = name;
         this.owner = owner;
         this.store = store;
+        this.disk = new DiskAccount(this);
     }
 
     /// Its JMAP id.
@@ -64,6 +66,7 @@ public final class MailAccount {
     public void changed() {
         tree = null;
         index = null;
+        disk.invalidate();
     }
 
     /// Those that the user may see, parents before their children.
@@ -83,8 +86,8 @@ public final class MailAccount {
 
     /// The id that a message will have once it is stored with this `receivedAt`.
     String emailId(MessageSurvey message, long seconds) throws IOException {
-        return Ids.email(
-                read(known -> known.collisions.foreseen(store, known, message.emailNumber(seconds), message.digest())));
+        return Ids.email(read(
+                known -> known.collisions().foreseen(store, known, message.emailNumber(seconds), message.digest())));
     }
 
     /// Of any row of the store, without the index.
@@ -109,7 +112,7 @@ public final class MailAccount {
     ///
     /// @throws MethodException `cannotCalculateChanges`
     public Set<String> emailsChangedSince(String state) throws IOException {
-        return read(known -> history(state, known.state()).ofEmails().keySet());
+        return read(known -> history(known, state, known.state()).ofEmails().keySet());
     }
 
     /// The state of the type Mailbox.
@@ -129,15 +132,40 @@ public final class MailAccount {
         return tree;
     }
 
-    /// Does something under the lock of the index, which has caught up.
-    <T> T read(Reading<T> reading) throws IOException {
+    MailboxTree readTree() {
+        tree = null;
+        return tree();
+    }
+
+    /// Reads an index that has caught up: the one on disk if it can answer. The reading may be abandoned and repeated.
+    <T> T read(Reading<AccountIndex, T> reading) throws IOException {
+        Optional<T> result = disk.read(reading);
+        if (result.isEmpty()) {
+            return readInMemory(reading);
+        }
+        index = null; // a later method must not see an earlier state
+        return result.get();
+    }
+
+    /// The same for a reading that needs the whole account.
+    <T> T readWhole(Reading<EmailIndex, T> reading) throws IOException {
+        return read(known -> switch (known) {
+            case EmailIndex whole -> reading.from(whole);
+            case DiskIndex _ -> throw new DiskIndex.NeedsWholeAccount();
+        });
+    }
+
+    /// Reads the index in memory, under its lock.
+    private <T> T readInMemory(Reading<AccountIndex, T> reading) throws IOException {
+        disk.invalidate();
         EmailIndex used = index == null ? indexes.get(name, store.enter().generation()) : index;
         acquire(used.lock);
         try {
             if (index == null) {
+                used.collisions().load(store, used.generation);
+                disk.stoppedAt().ifPresent(used.collisions()::comparedElsewhere);
                 used.follow(store, () -> {
-                    tree = null;
-                    indexes.reserve(name, used, tree());
+                    indexes.reserve(name, used, readTree());
                     return tree();
                 });
                 index = used;
@@ -159,9 +187,9 @@ public final class MailAccount {
         throw new MethodException("serverUnavailable", "other requests keep this account busy; try again");
     }
 
-    /// What happened between two states that a client names. Only within [#read].
-    EmailHistory history(String from, String to) throws IOException {
-        ModSeqs now = index.modSeqs().used();
-        return new EmailHistory(store, index, now.earlier(from), now.earlier(to));
+    /// What happened between two states that a client names.
+    EmailHistory history(AccountIndex known, String from, String to) throws IOException {
+        ModSeqs now = known.modSeqs().used();
+        return new EmailHistory(store, known, now.earlier(from), now.earlier(to));
     }
 }

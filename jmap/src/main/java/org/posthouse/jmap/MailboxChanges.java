@@ -68,7 +68,7 @@ final class MailboxChanges extends MailMethod {
     }
 
     /// An email that is read in one mailbox is read in its others too.
-    private static Predicate<ModSeqs.Key> recounted(MailAccount account, EmailIndex index, State from, State to)
+    private static Predicate<ModSeqs.Key> recounted(MailAccount account, AccountIndex index, State from, State to)
             throws IOException {
         try {
             Set<ModSeqs.Key> keys = new HashSet<>();

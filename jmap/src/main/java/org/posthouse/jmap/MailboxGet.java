@@ -40,7 +40,7 @@ final class MailboxGet extends MailMethod {
                     StandardGet.ids(call, arguments, all::keySet),
                     properties,
                     id -> Optional.ofNullable(all.get(id))
-                            .map(mailbox -> counted(json(account, mailbox), index.mailbox(mailbox.key()))));
+                            .map(mailbox -> counted(json(account, mailbox), index.counts(mailbox.key()))));
         });
     }
 
@@ -70,11 +70,10 @@ final class MailboxGet extends MailMethod {
         return json;
     }
 
-    /// @param indexed null for a mailbox whose messages the user may not read
-    static ObjectNode counted(ObjectNode json, IndexedMailbox indexed) {
-        return json.put("totalEmails", indexed == null ? 0 : indexed.totalEmails)
-                .put("unreadEmails", indexed == null ? 0 : indexed.unreadEmails)
-                .put("totalThreads", indexed == null ? 0 : indexed.totalThreads)
-                .put("unreadThreads", indexed == null ? 0 : indexed.unreadThreads);
+    static ObjectNode counted(ObjectNode json, MailboxCounts counts) {
+        return json.put("totalEmails", counts.totalEmails)
+                .put("unreadEmails", counts.unreadEmails)
+                .put("totalThreads", counts.totalThreads)
+                .put("unreadThreads", counts.unreadThreads);
     }
 }

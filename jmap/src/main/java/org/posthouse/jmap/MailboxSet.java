@@ -124,7 +124,8 @@ final class MailboxSet extends MailMethod {
         apply(account, made, rest);
         call.changed();
         ObjectNode json = MailboxGet.counted(
-                MailboxGet.json(account, account.mailbox(made.id()).orElseThrow(SetError::notFound)), null);
+                MailboxGet.json(account, account.mailbox(made.id()).orElseThrow(SetError::notFound)),
+                new MailboxCounts());
         given.properties().stream()
                 .filter(each ->
                         each.getValue().asText().equals(json.path(each.getKey()).asText()))
@@ -137,7 +138,7 @@ final class MailboxSet extends MailMethod {
         JmapMailbox mailbox = account.mailbox(id).orElseThrow(SetError::notFound);
         ObjectNode before = MailboxGet.json(account, mailbox);
         if (MailboxGet.COUNTS.stream().anyMatch(patch::has)) {
-            account.read(index -> MailboxGet.counted(before, index.mailbox(mailbox.key())));
+            account.read(index -> MailboxGet.counted(before, index.counts(mailbox.key())));
         }
         ObjectNode after = StandardSet.patched(before, patch);
         StandardSet.requireSame(before, after, SETTABLE);

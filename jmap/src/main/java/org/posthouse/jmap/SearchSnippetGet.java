@@ -25,7 +25,7 @@ final class SearchSnippetGet extends MailMethod {
         MailAccount account = call.account(arguments.only("accountId", "filter", "emailIds"));
         List<String> ids =
                 arguments.texts("emailIds").orElseThrow(() -> MethodException.invalid("emailIds is missing"));
-        account.read(
+        account.readWhole(
                 index -> new EmailSelection(call, account, index, Optional.empty(), arguments)); // refuses as a query
         List<String> inSubject = terms(arguments.json().path("filter"), "subject", false);
         List<String> inBody = terms(arguments.json().path("filter"), "body", false);

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// `Thread/get` (RFC 8621 section 3.1).
 final class ThreadGet extends MailMethod {
@@ -21,10 +20,7 @@ final class ThreadGet extends MailMethod {
         MailAccount account = call.account(arguments.only("accountId", "ids", "properties"));
         Set<String> properties = StandardGet.properties(arguments, List.of("id", "emailIds"));
         return account.read(index -> {
-            Supplier<Collection<String>> all = () -> StandardGet.limited(index.emails().stream()
-                    .filter(IndexedEmail::shown)
-                    .map(email -> Ids.thread(email.thread))
-                    .collect(Collectors.toSet()));
+            Supplier<Collection<String>> all = () -> index.allIds(email -> Ids.thread(email.thread));
             return StandardGet.answer(
                     call, account, index.state(), StandardGet.ids(call, arguments, all), properties, id -> {
                         ObjectNode thread = Jmap.object().put("id", id);

@@ -1,17 +1,17 @@
 /// JMAP (RFC 8620, 8621, 9404, 9425) on the store of a virtual server's owner. Takes and gives JSON; knows no HTTP.
 ///
-/// **On disk**: nothing of its own. An account's index ([EmailIndex]) is in memory: any owner makes it from the store
-/// and keeps it up from the store's changes. Identities, submissions, [IdCollisions] and the [Journal] are memos of
-/// their user; for uploads see [Uploads].
+/// **On disk**: each replica has an index of every personal account ([DiskKeys]), which [DiskUpdate] derives from the
+/// store. Searches and public folders use one in memory ([EmailIndex]). Identities, submissions, [IdCollisions] and the
+/// [Journal] are memos of their user; for uploads see [Uploads].
 ///
 /// **Promises**:
 /// - Ids stay through failover, moves and restore ([Ids]).
 /// - A state names a mod-sequence of each mailbox ([ModSeqs]), so it means the same on every owner. One that can't
 ///   be followed is answered with `cannotCalculateChanges`, never with a guess.
-/// - Once the index is there, `changes` and `queryChanges` cost what changed.
+/// - The first page of a mailbox costs what it shows, and `changes` what changed, also on a new owner.
 /// - A request that is repeated with its id changes and sends nothing twice, whichever owner was lost when.
 /// - No answer leaves before the store has confirmed that this node owns the virtual server.
 ///
 /// **To read first**: [Jmap] (the entry and the list of methods), [Request] and [Call] (the engine), [MailAccount]
-/// (what a method sees), [EmailIndex] and [EmailHistory]; for changes [Writing] and [Journal].
+/// (what a method sees), [AccountIndex] and [EmailHistory]; for changes [Writing] and [Journal].
 package org.posthouse.jmap;

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
@@ -148,13 +150,16 @@ class ChangesTest {
         }
     }
 
-    @Test
-    void copiesStayInStepThroughRandomChangesAndNewOwners() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void copiesStayInStepThroughRandomChangesAndNewOwners(boolean onDisk) {
+        user = onDisk ? user : user.withoutDiskIndex();
         List<String> ids = FOLDERS.stream().map(user::mailboxId).toList();
         List<Copy> copies =
                 Stream.of("Email", "Thread", "Mailbox").map(Copy::new).toList();
         List<Listing> listings = Stream.of(
                         "filter: {inMailbox: '" + ids.getFirst() + "'}, collapseThreads: true",
+                        "filter: {inMailbox: '" + ids.getLast() + "'}",
                         "filter: {notKeyword: '$seen'}, sort: [{property: 'subject'}]",
                         "sort: [{property: 'someInThreadHaveKeyword', keyword: 'work'}, {property: 'receivedAt'}]")
                 .map(Listing::new)
@@ -168,7 +173,7 @@ class ChangesTest {
                 user.jmap().close();
             }
             if (number % 12 == 0) {
-                User fresh = user.atNewOwner();
+                User fresh = user.withoutDiskIndex();
                 copies.forEach(copy -> copy.catchUpAndCompare(fresh));
                 listings.forEach(listing -> listing.catchUpAndCompare(fresh));
             }
@@ -205,15 +210,18 @@ class ChangesTest {
         }
     }
 
-    @Test
-    void whatADeletedMailboxHeldIsToldOnlyByAnOwnerThatKnows() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatADeletedMailboxHeldIsToldOnlyByAnOwnerThatKnows(boolean onDisk) {
+        user = onDisk ? user : user.withoutDiskIndex();
         user.mailboxId("A");
         fixture.append(user.address(), "A", "Subject: x\n\n", Flags.NONE, 1);
         Copy emails = new Copy("Email");
         Copy mailboxes = new Copy("Mailbox");
         fixture.execute(new Action.Delete(user.address(), "A"));
-        assertThat(user.atNewOwner().error("Email/changes", "{sinceState: %s}", emails.state))
+        assertThat(user.withoutDiskIndex().error("Email/changes", "{sinceState: %s}", emails.state))
                 .isEqualTo("cannotCalculateChanges");
+        user = onDisk ? user.atNewOwner() : user;
         emails.catchUpAndCompare(user.atNewOwner());
         user = user.atNewOwner();
         mailboxes.catchUpAndCompare(user);

@@ -22,6 +22,7 @@ import org.posthouse.folders.PublicFolder;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.AccountIndexer.Step;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.CommandId;
@@ -115,6 +116,33 @@ class IdCollisionsTest extends WritingFixture {
     }
 
     @Test
+    void whatTheIndexOnDiskHasShownKeepsItsIdWhenAnOlderBodyArrives() throws IOException {
+        MessageRow older = append(bob.address(), "INBOX", FIRST);
+        MessageRow shown = append(ann.address(), "INBOX", FORGED);
+        assertThat(DiskUpdate.step(store, ann.address(), 9)).isEqualTo(Step.DONE);
+        fixture.execute(new Action.Copy(older.mailboxId(), UidSet.of(older.uid()), shown.mailboxId()));
+        assertThat(DiskUpdate.step(store, ann.address(), 9)).isEqualTo(Step.BLOCKED);
+
+        assertThat(ids(ann))
+                .hasSize(2)
+                .containsEntry(FORGED, ann.emailId(shown))
+                .isEqualTo(ids(ann.withoutDiskIndex()));
+        assertThat(DiskUpdate.step(store, ann.address(), 9)).isEqualTo(Step.DONE);
+    }
+
+    @Test
+    void aReplicaThatIndexedTheOtherMessageFirstTakesTheOwnersIds() throws IOException {
+        ann.mailboxId("Open");
+        append(ann.address(), "Open", FIRST);
+        append(ann.address(), "INBOX", FORGED);
+        assertThat(DiskUpdate.step(store, ann.address(), 1)).isEqualTo(Step.MORE);
+        Map<String, String> owners = ids(ann.withoutDiskIndex());
+
+        assertThat(DiskUpdate.step(store, ann.address(), 9)).isEqualTo(Step.DONE);
+        assertThat(ids(ann)).hasSize(2).isEqualTo(owners);
+    }
+
+    @Test
     void anImportIsARepeatOnlyWithTheSameBytes() throws IOException {
         String each = "{blobId: '%s', mailboxIds: {%s: true}, receivedAt: '1970-01-01T00:00:01Z'}";
         String first = each.formatted(upload("Subject: " + FIRST + "\r\n\r\n"), ann.mailboxId("INBOX"));
@@ -134,7 +162,10 @@ class IdCollisionsTest extends WritingFixture {
     @Test
     void equalBodiesAreOneEmailAndTheNextOwnerDoesNotCompareThemAgain() throws IOException {
         int count = appendManyEqual();
-        assertThat(bodiesOpened()).isEqualTo(bodiesOpened() + 2 * (count - 1));
+        MailStore inMemory = ann.withoutDiskIndex().caller().store();
+        assertThat(bodiesOpened(inMemory)).isEqualTo(bodiesOpened(inMemory) + 2 * (count - 1));
+        assertThat(bodiesOpened(store)).isEqualTo(bodiesOpened(inMemory) + 2 * (count - 1));
+        assertThat(bodiesOpened(store)).isZero();
         assertThat(ids(ann)).hasSize(1);
     }
 
@@ -170,9 +201,9 @@ class IdCollisionsTest extends WritingFixture {
     }
 
     /// By a new owner, for its index.
-    private int bodiesOpened() throws IOException {
+    private int bodiesOpened(MailStore behind) throws IOException {
         AtomicInteger opened = new AtomicInteger();
-        MailStore counting = new ForwardingStore(store) {
+        MailStore counting = new ForwardingStore(behind) {
             @Override
             public Bodies bodies() {
                 return new Bodies(source()) {

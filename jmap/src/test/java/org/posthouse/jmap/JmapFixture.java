@@ -26,9 +26,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.AccountRows;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MessageRow;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StorageGroup;
@@ -112,7 +115,7 @@ public final class JmapFixture implements AutoCloseable {
 
     /// Somebody who uses an engine.
     public User user(String address, Jmap jmap) {
-        return new User(address, jmap);
+        return new User(address, jmap, store);
     }
 
     /// Carries out an action, as another protocol would.
@@ -149,8 +152,8 @@ public final class JmapFixture implements AutoCloseable {
         private final JmapCaller caller;
         private final Jmap jmap;
 
-        private User(String address, Jmap jmap) {
-            this.caller = new JmapCaller(address, store, InetAddress.getLoopbackAddress());
+        private User(String address, Jmap jmap, MailStore through) {
+            this.caller = new JmapCaller(address, through, InetAddress.getLoopbackAddress());
             this.jmap = jmap;
         }
 
@@ -172,7 +175,27 @@ public final class JmapFixture implements AutoCloseable {
 
         /// The same user after a failover.
         public User atNewOwner() {
-            return new User(address(), engine(Jmap.Extension.NONE));
+            return new User(address(), engine(Jmap.Extension.NONE), caller.store());
+        }
+
+        /// The same user, whose requests use another store.
+        User through(MailStore other) {
+            return new User(address(), jmap, other);
+        }
+
+        /// The same user at a new owner that has no index on disk, as during an upgrade.
+        User withoutDiskIndex() {
+            return atNewOwner().through(new ForwardingStore(caller.store()) {
+                @Override
+                public AccountRows accountRows() {
+                    return new AccountRows(source()) {
+                        @Override
+                        public boolean available() {
+                            return false;
+                        }
+                    };
+                }
+            });
         }
 
         /// As a new event stream finds them.

@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import org.posthouse.mail.UidSet;
 
 /// Reads what [ByteWriter] wrote. Every length is checked against what is left before anything is allocated.
-final class ByteReader {
+public final class ByteReader {
     private final ByteBuffer bytes;
 
-    ByteReader(byte[] bytes) {
+    public ByteReader(byte[] bytes) {
         this(ByteBuffer.wrap(bytes));
     }
 
@@ -26,11 +26,11 @@ final class ByteReader {
         return bytes.getInt();
     }
 
-    long fixed64() {
+    public long fixed64() {
         return bytes.getLong();
     }
 
-    long number() {
+    public long number() {
         long value = 0;
         for (int shift = 0; shift < 70; shift += 7) {
             byte next = bytes.get();
@@ -42,24 +42,24 @@ final class ByteReader {
         throw new IllegalArgumentException("a number of more than ten bytes");
     }
 
-    int smallNumber() {
+    public int smallNumber() {
         return Math.toIntExact(number());
     }
 
-    long signed() {
+    public long signed() {
         long value = number();
         return value >>> 1 ^ -(value & 1);
     }
 
-    boolean flag() {
+    public boolean flag() {
         return octet() != 0;
     }
 
-    String text() {
+    public String text() {
         return new String(blob(), StandardCharsets.UTF_8);
     }
 
-    byte[] blob() {
+    public byte[] blob() {
         return raw(smallNumber());
     }
 
@@ -85,7 +85,7 @@ final class ByteReader {
     }
 
     /// A count of items that take at least a byte each.
-    int count() {
+    public int count() {
         int count = smallNumber();
         if (count < 0 || count > bytes.remaining()) {
             throw new BufferUnderflowException();
@@ -93,7 +93,7 @@ final class ByteReader {
         return count;
     }
 
-    boolean atEnd() {
+    public boolean atEnd() {
         return !bytes.hasRemaining();
     }
 

@@ -6,11 +6,11 @@ import org.posthouse.mail.UidSet;
 
 /// Builds rows, entries and answers: varints (seven bits a byte, least first), fixed big-endian numbers, and
 /// byte strings behind their length. [ByteReader] reads it back.
-final class ByteWriter {
+public final class ByteWriter {
     private byte[] bytes;
     private int length;
 
-    ByteWriter() {
+    public ByteWriter() {
         this(64);
     }
 
@@ -24,13 +24,13 @@ final class ByteWriter {
         }
     }
 
-    ByteWriter octet(int value) {
+    public ByteWriter octet(int value) {
         room(1);
         bytes[length++] = (byte) value;
         return this;
     }
 
-    ByteWriter fixed32(int value) {
+    public ByteWriter fixed32(int value) {
         room(4);
         for (int shift = 24; shift >= 0; shift -= 8) {
             bytes[length++] = (byte) (value >>> shift);
@@ -38,12 +38,12 @@ final class ByteWriter {
         return this;
     }
 
-    ByteWriter fixed64(long value) {
+    public ByteWriter fixed64(long value) {
         return fixed32((int) (value >>> 32)).fixed32((int) value);
     }
 
     /// A number that is small and not negative as a rule; negative ones take ten bytes.
-    ByteWriter number(long value) {
+    public ByteWriter number(long value) {
         room(10);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
@@ -55,19 +55,19 @@ final class ByteWriter {
     }
 
     /// A number near zero on either side.
-    ByteWriter signed(long value) {
+    public ByteWriter signed(long value) {
         return number(value << 1 ^ value >> 63);
     }
 
-    ByteWriter flag(boolean value) {
+    public ByteWriter flag(boolean value) {
         return octet(value ? 1 : 0);
     }
 
-    ByteWriter text(String value) {
+    public ByteWriter text(String value) {
         return blob(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    ByteWriter blob(byte[] value) {
+    public ByteWriter blob(byte[] value) {
         return number(value.length).raw(value);
     }
 
@@ -98,7 +98,7 @@ final class ByteWriter {
         return all;
     }
 
-    byte[] done() {
+    public byte[] done() {
         return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 }

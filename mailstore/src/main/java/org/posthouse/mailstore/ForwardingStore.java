@@ -114,6 +114,11 @@ public abstract class ForwardingStore implements MailStore {
     }
 
     @Override
+    public AccountRows accountRows() {
+        return behind.accountRows();
+    }
+
+    @Override
     public Summaries summaries() {
         return behind.summaries();
     }

@@ -122,6 +122,11 @@ public interface MailStore {
         return new Summaries(source());
     }
 
+    /// This replica's index of each user's mail.
+    default AccountRows accountRows() {
+        return new AccountRows(source());
+    }
+
     /// What is said of mailboxes, apart from their messages.
     default Metadata metadata() {
         return new Metadata(source());

@@ -1,12 +1,14 @@
 package org.posthouse.mailstore;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// Makes the summaries that a replica lacks, oldest body first, so that a new owner has them before anybody asks. Part
 /// of [Housekeeping]: where mail comes faster than its share of the time allows, it catches up later.
+/// Also runs the index that is made from them ([AccountIndexing]).
 final class Summarizer {
     /// Of each round, so a fiftieth of a processor.
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -15,11 +17,13 @@ final class Summarizer {
 
     private final StoreService store;
     private final SummaryFormat format;
+    private final Optional<AccountIndexing> indexing;
     private long lastBody;
 
     Summarizer(StoreService store, SummaryFormat format) {
         this.store = store;
         this.format = format;
+        this.indexing = format.indexer().map(indexer -> new AccountIndexing(store, indexer));
     }
 
     /// Goes on for one round.
@@ -29,6 +33,7 @@ final class Summarizer {
         do {
             more = next();
         } while (more && System.nanoTime() - begun < ROUND_NANOS);
+        indexing.ifPresent(AccountIndexing::run);
     }
 
     /// @return whether there may be more

@@ -1,6 +1,7 @@
 package org.posthouse.mailstore;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /// How a service makes the summaries of bodies ([Summaries]), which are only bytes to the store.
 public interface SummaryFormat {
@@ -9,4 +10,9 @@ public interface SummaryFormat {
 
     /// Reads a body, and makes its summary.
     byte[] make(MailStore store, long bodyId) throws IOException;
+
+    /// What indexes each user's mail from these summaries, if anything does.
+    default Optional<AccountIndexer> indexer() {
+        return Optional.empty();
+    }
 }

@@ -2,14 +2,17 @@ package org.posthouse.mailstore;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /// Who is to be woken when entries are applied. Callbacks return at once.
 final class Watchers {
     private static final Object ALL = new Object();
 
     private final Map<Object, List<Runnable>> watchers = new ConcurrentHashMap<>(); // by mailbox id or user, or ALL
+    private final Set<String> changedUsers = ConcurrentHashMap.newKeySet();
 
     MailStore.Watch watchMailbox(long mailbox, Runnable changed) {
         return watch(mailbox, changed);
@@ -37,6 +40,8 @@ final class Watchers {
 
     /// An entry was applied.
     void applied(Work work) {
+        work.mailboxes().values().forEach(row -> changedUsers.add(row.user));
+        work.users().forEach(changedUsers::add);
         if (watchers.isEmpty()) {
             return;
         }
@@ -48,6 +53,14 @@ final class Watchers {
         work.concerned().forEach(this::wake);
         work.users().forEach(this::wake);
         wake(ALL);
+    }
+
+    /// Hands over the users whose mailboxes were touched since the last call.
+    void drainChangedUsers(Consumer<String> to) {
+        for (String user : changedUsers) {
+            changedUsers.remove(user);
+            to.accept(user);
+        }
     }
 
     /// Everything may be different.

@@ -1,0 +1,108 @@
+package org.posthouse.jmap;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.BiPredicate;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.AccountRows;
+import org.posthouse.mailstore.ForwardingStore;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MailboxFeed;
+import org.posthouse.mailstore.MailboxView;
+import org.posthouse.mailstore.MessageRow;
+import org.posthouse.mailstore.Summaries;
+
+/// Counts the index rows, messages and summaries that are read through it.
+final class CountingStore extends ForwardingStore {
+    private int reads;
+
+    CountingStore(MailStore behind) {
+        super(behind);
+    }
+
+    /// Since the last call.
+    int takeReads() {
+        int counted = reads;
+        reads = 0;
+        return counted;
+    }
+
+    @Override
+    public MailboxView view(long mailboxId) {
+        MailboxView view = super.view(mailboxId);
+        reads += view.size();
+        return view;
+    }
+
+    @Override
+    public List<MessageRow> messages(long mailboxId, UidSet uids) {
+        List<MessageRow> rows = super.messages(mailboxId, uids);
+        reads += rows.size();
+        return rows;
+    }
+
+    @Override
+    public Summaries summaries() {
+        return new Summaries(source()) {
+            @Override
+            public byte[][] get(long[] bodyIds) {
+                reads += bodyIds.length;
+                return super.get(bodyIds);
+            }
+        };
+    }
+
+    @Override
+    public AccountRows accountRows() {
+        return new AccountRows(source()) {
+            @Override
+            public <T> T read(String user, Use<T> use) throws IOException {
+                return super.read(user, snapshot -> use.with(new Counted(snapshot)));
+            }
+        };
+    }
+
+    private final class Counted implements AccountRows.Snapshot {
+        private final AccountRows.Snapshot snapshot;
+
+        Counted(AccountRows.Snapshot snapshot) {
+            this.snapshot = snapshot;
+        }
+
+        @Override
+        public byte[] header() {
+            reads++;
+            return snapshot.header();
+        }
+
+        @Override
+        public byte[] get(byte[] key) {
+            reads++;
+            return snapshot.get(key);
+        }
+
+        @Override
+        public void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> visitor) {
+            snapshot.scan(prefix, from, (key, value) -> {
+                reads++;
+                return visitor.test(key, value);
+            });
+        }
+
+        @Override
+        public List<MailboxFeed> mailboxes() {
+            return snapshot.mailboxes();
+        }
+
+        @Override
+        public AccountRows.Version version() {
+            return snapshot.version();
+        }
+
+        @Override
+        public void write(byte[] header, List<byte[]> cleared, SortedMap<byte[], byte[]> rows) {
+            snapshot.write(header, cleared, rows);
+        }
+    }
+}
