@@ -26,8 +26,8 @@ public class AccountRows {
     /// Key: user.
     static final byte HEADERS = 'k';
 
-    /// Earlier releases do not know these tables.
-    private static final int LEVEL_MIN = 6;
+    /// Earlier releases do not know local tables with a lower-case letter.
+    static final int LEVEL_MIN = 6;
 
     private static final List<ReentrantLock> WRITERS =
             Stream.generate(() -> new ReentrantLock(true)).limit(1024).toList();

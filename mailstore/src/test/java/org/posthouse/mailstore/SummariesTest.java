@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -56,6 +58,40 @@ final class SummariesTest {
         at.close();
         at = new StoreFixture(folder);
         assertThat(kept(two)).containsExactly(2, 2);
+    }
+
+    @Test
+    void aRestartContinuesBehindTheLastBodyUnlessTheFormatHasChanged() {
+        long unreadable = bodyOf(at.deliver("unreadable"));
+        long old = bodyOf(at.deliver("old"));
+        assertThat(readAfterRestart(1, unreadable)).containsExactly(unreadable, old);
+        at.run(StoreFixture.delivery("later", "new", "INBOX"));
+        long fresh = bodyOf(3);
+        assertThat(readAfterRestart(1, unreadable)).containsExactly(fresh);
+        assertThat(readAfterRestart(2, unreadable)).containsExactly(unreadable, old, fresh);
+    }
+
+    private List<Long> readAfterRestart(int version, long unreadable) {
+        at.close();
+        at = new StoreFixture(folder);
+        List<Long> read = new ArrayList<>();
+        SummaryFormat format = new SummaryFormat() {
+            @Override
+            public boolean current(byte[] summary) {
+                return summary[0] == version;
+            }
+
+            @Override
+            public byte[] make(MailStore store, long bodyId) throws IOException {
+                read.add(bodyId);
+                if (bodyId == unreadable) {
+                    throw new IOException("unreadable");
+                }
+                return new byte[] {(byte) version};
+            }
+        };
+        new Summarizer(at.store, format).run();
+        return read;
     }
 
     @Test
