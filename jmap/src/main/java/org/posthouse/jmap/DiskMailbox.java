@@ -8,8 +8,7 @@ import org.posthouse.mailstore.ByteWriter;
 
 /// A mailbox in the index on disk: its counts, and how far it is indexed. Mutable.
 ///
-/// Changes are read in passes over the UIDs, which may take many steps. What changes behind a pass is found by the
-// next.
+/// Changes are read in passes over the UIDs, which may take many steps. The next pass finds what changes behind one.
 final class DiskMailbox {
     final long id;
     final MailboxCounts counts = new MailboxCounts();

@@ -11,8 +11,7 @@ import org.posthouse.mailstore.AccountRows;
 import org.posthouse.mailstore.ByteReader;
 import org.posthouse.mailstore.ByteWriter;
 
-/// Divides a mailbox's list ([DiskKeys#BY_DATE]) into counted ranges, so that finding a position reads only one of
-// them.
+/// Divides a mailbox's list ([DiskKeys#BY_DATE]) into counted ranges, so that finding a position reads only one.
 final class ListRanges {
     private static final int EMAILS_MAX = 1024;
 

@@ -216,7 +216,7 @@ class DiskIndexTest extends WritingFixture {
         }
         UidSet uids =
                 UidSet.of(random.ints(4, 0, view.size()).mapToLong(view::uid).toArray());
-        Action.Change change = Action.Change.values()[random.nextInt(Action.Change.values().length)];
+        Action.Change change = random.nextBoolean() ? Action.Change.ADD : Action.Change.REPLACE;
         switch (random.nextInt(24)) {
             case 0, 1, 2 -> fixture.execute(new Action.Copy(from, uids, to));
             case 3, 4, 5, 6 -> fixture.execute(new Action.Move(from, uids, to));

@@ -61,8 +61,7 @@ public final class MailboxFeed {
     }
 
     /// The UID from which [#changed] has to look. An entry takes one mod-sequence, and none that adds or expunges
-    /// messages also changes flags. So if arrivals and expunges account for all of them, older messages are
-    // unchanged.
+    /// messages also changes flags. So if arrivals and expunges account for all of them, nothing older has changed.
     ///
     /// @param uidNext what it was at that mod-sequence
     public long firstChanged(long afterModSeq, long uidNext) {
