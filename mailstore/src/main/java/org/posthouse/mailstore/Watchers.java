@@ -57,7 +57,7 @@ final class Watchers {
 
     /// Hands over the users whose mailboxes were touched since the last call.
     void drainChangedUsers(Consumer<String> to) {
-        for (String user : changedUsers) {
+        for (String user : List.copyOf(changedUsers)) {
             changedUsers.remove(user);
             to.accept(user);
         }
