@@ -1,6 +1,7 @@
 package org.posthouse.app;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.ResourceTypeFacts.Property;
+import org.posthouse.cluster.VirtualServer;
 import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
@@ -216,8 +218,8 @@ public final class MailServices {
                         ADDRESSES),
                 Property.optional(
                         FULL_TEXT,
-                        "whether the owner keeps an index of the words in messages, so that searches for text need not"
-                                + " read them (on, off)",
+                        "whether each replica keeps an index of the words in messages, so that searches for text need"
+                                + " not read them (on, off)",
                         "on",
                         "on|off"),
                 Property.optional(
@@ -405,10 +407,20 @@ public final class MailServices {
     private Optional<FullText> fullText(ServiceContext context) throws IOException {
         Path folder = texts.resolve(context.virtualServer());
         if (context.properties().get(FULL_TEXT).equals("on")) {
-            return Optional.of(new FullText(context.virtualServer(), folder, context.store()));
+            return Optional.of(
+                    new FullText(context.virtualServer(), folder, context.store(), () -> replicaRemoved(context)));
         }
         FullText.delete(folder);
         return Optional.empty();
+    }
+
+    /// The folder is checked too, because a node that is starting may have an old image.
+    private boolean replicaRemoved(ServiceContext context) {
+        VirtualServer server = image.get().virtualServers().get(context.virtualServer());
+        return server != null
+                && server.shared().isEmpty()
+                && !server.replicas().on(context.node())
+                && Files.notExists(texts.resolveSibling("store").resolve(context.virtualServer()));
     }
 
     /// IMAP of one virtual server.
@@ -433,19 +445,11 @@ public final class MailServices {
                 listen(new Door(port, true, ImapServer::farewell, client -> server.serve(client, login())));
             }
             reviews = REVIEWS.scheduleWithFixedDelay(server::review, 1, 1, TimeUnit.SECONDS);
+            texts.ifPresent(FullText::begin);
         }
 
         Login login() {
             return MailServices.this.login(context);
-        }
-
-        @Override
-        void serving(boolean now) {
-            if (now) {
-                texts.ifPresent(FullText::begin);
-            } else {
-                texts.ifPresent(FullText::end);
-            }
         }
 
         /// Front ends' clients, too, which no listener here knows.

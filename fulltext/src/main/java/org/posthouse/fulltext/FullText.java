@@ -3,56 +3,53 @@ package org.posthouse.fulltext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import org.apache.lucene.util.BytesRef;
+import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The text index of one virtual server, kept up while this node owns it: a thread follows the store, and searches ask.
-/// Nothing waits for it. A search reads what is not in the index yet, and everything where there is none.
+/// The text index of one virtual server, kept up on every node that has a replica: a thread follows the store, and
+/// searches ask. A change of owner does not touch it. Nothing waits for it: a search reads what is not indexed yet.
 ///
-/// **What is trusted.** A body's number stands for the same bytes for as long as the generation of epochs lasts; a
-/// storage group that was recovered, or deleted and made anew, has a later one, and may have given numbers again. An
-/// index says of which generation all of it is (its lineage). One of another is not asked before it was compared with
-/// the store, body by body.
+/// **What is trusted.** A body's id stands for the same bytes within a lineage ([Bodies#lineage]). Until a record has
+/// been compared with the store in the current lineage, each search compares its mark before using it.
 ///
 /// **What it costs.** While log entries are applied the thread works a tenth of the time, so that mail does not wait
-/// for it (a hundredth if no processor is idle); else half of it. It looks at the store once a second at most, and not
-/// at all while nothing is applied. When a virtual server moves, sessions need all there is on both nodes to go on. So
-/// the new owner's index is opened some seconds later, and the old owner's closed as it was committed last: about a
+/// for it (a hundredth if no processor is idle); else half of it. It is closed as it was committed last: about a
 /// minute's work is done again.
 ///
 /// A platform thread of its own, never interrupted: that would close Lucene's files.
 public final class FullText implements AutoCloseable {
     private static final Duration COMMIT_EVERY = Duration.ofMinutes(1);
-    /// How often all numbers are compared, so that bodies that died leave the index.
-    private static final Duration SWEEP_EVERY = Duration.ofHours(6);
-
+    private static final Duration GATHERING = Duration.ofSeconds(5);
     private static final Duration TRY_AGAIN_AFTER = Duration.ofSeconds(1);
     private static final Duration FAILED_AGAIN_AFTER = Duration.ofMinutes(10);
-    private static final Duration MOVED_WITHIN = Duration.ofSeconds(10);
+    private static final Duration START_DELAY = Duration.ofSeconds(10);
     private static final Duration CLOSED_WITHIN = Duration.ofSeconds(2);
-    /// What is left free for mail.
-    private static final long ROOM_BYTES_MIN = 512L << 20;
-
     private static final int NEWS_BODIES = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(FullText.class);
 
     private final String name;
     private final Path folder;
-    private final MailStore store;
+    private final Bodies bodies;
+    private final BooleanSupplier obsolete;
+    private final IndexSpace space;
     private final Duration gathering;
-    private final Duration moving;
+    private final Duration startDelay;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final IndexPace pace = new IndexPace(this::stopping);
     private final Thread thread;
-    private volatile boolean wanted;
     private volatile boolean closed;
     private volatile boolean nudged;
     private volatile boolean working;
@@ -60,26 +57,45 @@ public final class FullText implements AutoCloseable {
     private volatile Throwable damage;
     private long failedAtNanos; // of the thread, 0 for never
     private boolean tight; // of the thread
+    private String progress = ""; // of the thread
 
     /// An index that may be asked.
     ///
-    /// @param generation of epochs that its numbers are of
-    private record Asked(TextIndex index, long generation) {}
+    /// @param comparedUpTo the records up to this id are known to be of that lineage
+    private record Asked(TextIndex index, String lineage, long comparedUpTo) {}
 
     /// @param name of the virtual server, for the log
     /// @param folder of the index; this process' own
     public FullText(String name, Path folder, MailStore store) {
-        this(name, folder, store, Duration.ofSeconds(1), MOVED_WITHIN);
+        this(name, folder, store, () -> false);
+    }
+
+    /// @param obsolete asked while there is no replica: whether it is gone for good, so that the index is deleted
+    public FullText(String name, Path folder, MailStore store, BooleanSupplier obsolete) {
+        this(name, folder, store.bodies(), obsolete, IndexSpace.of(folder), GATHERING, START_DELAY);
     }
 
     /// @param gathering how long it waits for more after something was applied
-    /// @param moving for how long it does nothing after it began
-    public FullText(String name, Path folder, MailStore store, Duration gathering, Duration moving) {
+    /// @param startDelay how long it leaves the processors to a replica that has just opened
+    public FullText(String name, Path folder, MailStore store, Duration gathering, Duration startDelay) {
+        this(name, folder, store.bodies(), () -> false, IndexSpace.of(folder), gathering, startDelay);
+    }
+
+    FullText(
+            String name,
+            Path folder,
+            Bodies bodies,
+            BooleanSupplier obsolete,
+            IndexSpace space,
+            Duration gathering,
+            Duration startDelay) {
         this.name = name;
         this.folder = folder;
-        this.store = store;
+        this.bodies = bodies;
+        this.obsolete = obsolete;
+        this.space = space;
         this.gathering = gathering;
-        this.moving = moving;
+        this.startDelay = startDelay;
         this.thread = Thread.ofPlatform().daemon().name(name + " text index").unstarted(this::run);
     }
 
@@ -88,31 +104,23 @@ public final class FullText implements AutoCloseable {
         TextIndex.delete(folder);
     }
 
-    /// This node owns the virtual server now.
+    /// Keeps the index from now on, whenever this node has a replica.
     public void begin() {
         lock.lock();
         try {
-            wanted = true;
             if (thread.getState() == Thread.State.NEW && !closed) {
                 thread.start();
             }
         } finally {
             lock.unlock();
         }
-        LockSupport.unpark(thread);
-    }
-
-    /// It does not any more. Returns at once; what is under way ends soon.
-    public void end() {
-        wanted = false;
-        LockSupport.unpark(thread);
     }
 
     /// Ends it for good, and waits a little until its files are closed.
     @Override
     public void close() {
         closed = true;
-        end();
+        LockSupport.unpark(thread);
         if (thread.getState() == Thread.State.NEW) { // it never served: nobody can wait for a thread that did not run
             return;
         }
@@ -124,51 +132,54 @@ public final class FullText implements AutoCloseable {
     }
 
     private boolean stopping() {
-        return !wanted || closed;
+        return closed;
     }
 
     // ---- asking
 
-    /// Asks the index. What it finds is as of now: what was told to a client before is either in it or said to be
-    /// unknown.
+    /// Starts a search. A body that is not in the index is said to be unknown.
     ///
-    /// @param messages in how many it is looked for
     /// @param check called now and then; what it throws ends the search
     /// @return empty where all messages have to be read
-    Optional<Matches> find(TextQuery query, Where where, long messages, Runnable check) {
+    Optional<Matches> find(TextQuery query, Runnable check) {
         Asked now = asked;
-        if (now == null || query.isEmpty() || store.enter().generation() != now.generation) {
-            return Optional.empty();
-        }
-        try {
-            return now.index.find(query, where, messages, () -> Stopped.by(check));
-        } catch (Stopped e) {
-            throw e.reason;
-        } catch (IOException | RuntimeException e) {
-            if (!TextIndex.saysClosed(e)) {
-                damaged(e);
-            }
-        } catch (InternalError | AssertionError e) { // a file that became shorter in use; damage that Lucene noticed
-            damaged(e);
-        }
-        return Optional.empty();
+        return now == null || query.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Matches(query, new Lookup(now), now.index.vocabulary(), check));
     }
 
-    /// Carries what a search's check has thrown, so that it is not taken for damage.
-    private static final class Stopped extends RuntimeException {
-        private final RuntimeException reason;
+    /// The records that one search may rely on.
+    private final class Lookup implements LongFunction<BytesRef> {
+        private final long trustedUpTo;
+        private RecordTable.Cursor cursor; // null after a failure
 
-        private Stopped(RuntimeException reason) {
-            super(null, null, false, false);
-            this.reason = reason;
+        Lookup(Asked now) {
+            trustedUpTo = bodies.lineage().equals(now.lineage) ? now.comparedUpTo : 0;
+            cursor = now.index.cursor();
         }
 
-        static void by(Runnable check) {
-            try {
-                check.run();
-            } catch (RuntimeException e) {
-                throw new Stopped(e);
+        @Override
+        public BytesRef apply(long body) {
+            BytesRef record = cursor == null ? null : read(body);
+            if (record == null || body <= trustedUpTo) {
+                return record;
             }
+            Optional<Long> stored = bodies.find(body).map(WordRecord::mark);
+            return stored.isPresent() && stored.get() == WordRecord.mark(record) ? record : null;
+        }
+
+        private BytesRef read(long body) {
+            try {
+                return cursor.get(body);
+            } catch (IOException | RuntimeException e) {
+                if (!TextIndex.saysClosed(e)) {
+                    damaged(e);
+                }
+            } catch (InternalError | AssertionError e) { // a file that became shorter; damage that Lucene noticed
+                damaged(e);
+            }
+            cursor = null;
+            return null;
         }
     }
 
@@ -185,7 +196,7 @@ public final class FullText implements AutoCloseable {
         long left = within.toNanos();
         lock.lock();
         try {
-            while ((working || nudged || asked == null) && left > 0) {
+            while ((nudged || working || asked == null) && left > 0) {
                 left = changed.awaitNanos(left);
             }
             return left > 0;
@@ -206,20 +217,18 @@ public final class FullText implements AutoCloseable {
     }
 
     private void run() {
-        boolean moved = true;
         while (!closed) {
-            if (!wanted) {
-                LockSupport.park(this);
-                moved = true;
-                continue;
-            }
-            if (moved) {
-                rest(moving);
-                moved = false;
-                continue;
-            }
             try {
-                keep();
+                if (hasReplica()) {
+                    rest(startDelay);
+                    keep();
+                } else {
+                    if (Files.exists(folder) && obsolete.getAsBoolean()) {
+                        LOG.info("{}: deleting the text index, this node no longer has a replica", name);
+                        TextIndex.delete(folder);
+                    }
+                    rest(TRY_AGAIN_AFTER);
+                }
             } catch (StoreException e) {
                 LOG.debug("{}: the text index waits for the store: {}", name, e.getMessage());
                 rest(TRY_AGAIN_AFTER);
@@ -234,9 +243,23 @@ public final class FullText implements AutoCloseable {
         }
     }
 
+    private boolean hasReplica() {
+        try {
+            String _ = bodies.lineage();
+            return true;
+        } catch (StoreException _) {
+            return false;
+        }
+    }
+
     private void failed(Throwable failure) {
         if (stopping()) {
             LOG.debug("{}: the text index was not closed cleanly: {}", name, failure.toString());
+            return;
+        }
+        if (damage == null && !space.mayGrow()) {
+            LOG.warn("{}: the text index failed on a full disk, will retry: {}", name, failure.toString());
+            rest(FAILED_AGAIN_AFTER);
             return;
         }
         boolean again = failedAtNanos != 0 && System.nanoTime() - failedAtNanos < FAILED_AGAIN_AFTER.toNanos();
@@ -259,60 +282,87 @@ public final class FullText implements AutoCloseable {
     }
 
     private void keep() throws IOException {
-        long generation = store.enter().generation();
+        if (closed || !hasReplica()) {
+            return;
+        }
         damage = null;
+        progress = "";
         nudged = true;
-        try (MailStore.Watch _ = store.watches().all(this::applied);
-                TextIndex index = TextIndex.open(folder)) {
-            index.verify(pace::worked);
-            if (index.size() == 0) {
-                index.lineage(generation);
+        try (TextIndex index = TextIndex.open(folder, space);
+                TextKeeper keeper = new TextKeeper(bodies, index, pace, this::applied)) {
+            publish(index, keeper.backlog());
+            follow(index, keeper);
+        } finally {
+            asked = null;
+        }
+    }
+
+    private void follow(TextIndex index, TextKeeper keeper) throws IOException {
+        long commitNanos = System.nanoTime() + COMMIT_EVERY.toNanos();
+        long newsAt = 0; // bodies added
+        while (!closed) {
+            keeper.requireOpen();
+            if (damage != null) {
+                throw new IOException("a search has failed", damage);
             }
-            try {
-                follow(index, new TextKeeper(store.bodies(), index, pace, COMMIT_EVERY), generation);
-            } finally {
-                asked = null;
+            boolean due = System.nanoTime() - commitNanos >= 0;
+            if (!nudged && !due) {
+                LockSupport.parkNanos(this, TRY_AGAIN_AFTER.toNanos());
+                continue;
+            }
+            working = true;
+            nudged = false;
+            boolean done = catchUp(keeper);
+            if (due && done && hasRoom()) {
+                index.refresh();
+                keeper.sweep();
+            }
+            if (closed) {
+                return;
+            }
+            publish(index, keeper.backlog());
+            boolean news = done && keeper.added() >= newsAt;
+            if (due || news) {
+                keeper.commit();
+                commitNanos = System.nanoTime() + COMMIT_EVERY.toNanos();
+            }
+            report(index, keeper.backlog());
+            if (news) {
+                newsAt = keeper.added() + NEWS_BODIES;
+                LOG.info("{}: the text index has caught up, {} bodies", name, index.size());
+            }
+            idle(done);
+            if (done || tight) {
+                rest(done ? gathering : TRY_AGAIN_AFTER);
             }
         }
     }
 
-    private void follow(TextIndex index, TextKeeper keeper, long generation) throws IOException {
-        Asked mayBeAsked = new Asked(index, generation);
-        asked = index.lineage() == generation ? mayBeAsked : null;
-        long sweepNanos = System.nanoTime(); // of the next one
-        long news = 0;
-        while (!stopping() && store.enter().generation() == generation) {
-            boolean sweeps = System.nanoTime() - sweepNanos >= 0;
-            if (nudged || sweeps) {
-                working = true;
-                nudged = false;
-                boolean room = hasRoom();
-                boolean done = room && (sweeps ? keeper.sweep() : keeper.catchUp());
-                if (done && sweeps) {
-                    index.lineage(generation);
-                    index.commit();
-                    asked = mayBeAsked;
-                    sweepNanos = System.nanoTime() + SWEEP_EVERY.toNanos();
-                }
-                if (done && keeper.added() - news >= (news == 0 ? 0 : NEWS_BODIES)) {
-                    news = Math.max(1, keeper.added());
-                    LOG.info("{}: the text index has caught up, {} bodies", name, index.size());
-                }
-                idle(done);
-                if (room && !done) {
-                    return;
-                }
-            }
-            keeper.commitIfDue();
-            if (!nudged) {
-                rest(COMMIT_EVERY);
-            }
-            if (nudged) {
-                rest(gathering);
-            }
-            if (damage != null) {
-                throw new IOException("a search has failed", damage);
-            }
+    /// Works on the backlog for a few seconds, newest mail first.
+    ///
+    /// @return whether nothing is left
+    private boolean catchUp(TextKeeper keeper) throws IOException {
+        long end = System.nanoTime() + GATHERING.toNanos();
+        pace.begin();
+        keeper.poll();
+        while (!keeper.backlog().isEmpty() && !closed && System.nanoTime() - end < 0 && hasRoom()) {
+            keeper.step();
+        }
+        return keeper.backlog().isEmpty();
+    }
+
+    private void publish(TextIndex index, Backlog backlog) throws IOException {
+        index.refresh();
+        asked = new Asked(index, backlog.lineage(), backlog.comparedUpTo());
+    }
+
+    /// Updates the file `progress`, which is for operators and never read here.
+    private void report(TextIndex index, Backlog backlog) throws IOException {
+        String now = "indexed " + index.size() + "\npending " + backlog.size() + "\n";
+        if (!now.equals(progress)) {
+            Path next = Files.writeString(folder.resolve("progress.new"), now);
+            Files.move(next, folder.resolve("progress"), StandardCopyOption.ATOMIC_MOVE);
+            progress = now;
         }
     }
 
@@ -331,22 +381,19 @@ public final class FullText implements AutoCloseable {
         }
     }
 
-    private boolean hasRoom() throws IOException {
-        boolean room = Files.getFileStore(folder).getUsableSpace() >= ROOM_BYTES_MIN;
+    private boolean hasRoom() {
+        boolean room = space.mayGrow();
         if (!room && !tight) {
-            LOG.warn("{}: less than {} MB are free, so the text index stays behind", name, ROOM_BYTES_MIN >> 20);
+            LOG.warn("{}: less than {} MB are free, so the text index stays behind", name, space.reserveBytes() >> 20);
         }
         tight = !room;
         return room;
     }
 
-    /// Until the time has passed, or it is nudged, or there is something else to be done.
+    /// Until the time has passed or it is closed.
     private void rest(Duration time) {
         long end = System.nanoTime() + time.toNanos();
-        boolean asBefore = nudged;
-        for (long left = time.toNanos();
-                left > 0 && !stopping() && damage == null && nudged == asBefore;
-                left = end - System.nanoTime()) {
+        for (long left = time.toNanos(); left > 0 && !closed; left = end - System.nanoTime()) {
             LockSupport.parkNanos(this, left);
         }
     }

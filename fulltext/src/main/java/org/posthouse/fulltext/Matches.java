@@ -1,58 +1,135 @@
 package org.posthouse.fulltext;
 
 import java.util.Arrays;
-import java.util.List;
-import org.apache.lucene.util.Bits;
-import org.apache.lucene.util.FixedBitSet;
+import java.util.function.LongFunction;
+import org.apache.lucene.util.BitUtil;
+import org.apache.lucene.util.BytesRef;
 
-/// What a search has found, as of one moment. Immutable; needs no file.
+/// Matches one query against the [WordRecord]s of the bodies that it is asked about, and no others. For one thread.
 final class Matches {
     /// Of a body that is not in the index, or of which nothing is known there.
     static final int UNKNOWN = -1;
 
-    private final List<Segment> segments;
+    private static final int COMPARISONS_BETWEEN_CHECKS = 4_096;
 
-    /// @param bodies by document, ascending
-    /// @param live documents that are not deleted; null for all
-    /// @param unsure documents of which nothing is known; null for none
-    /// @param levels documents that fit, by how well: each has those of the better ones too
-    @SuppressWarnings("ArrayRecordComponent") // seen by this package only
-    record Segment(long[] bodies, Bits live, FixedBitSet unsure, FixedBitSet[] levels) {
+    private final TextQuery.Word[] conditions;
+    private final int levels;
+    private final LongFunction<BytesRef> records;
+    private final Vocabulary vocabulary;
+    private final Runnable check;
+    /// A bit for each numbered word that is known to meet no condition.
+    private final long[] irrelevant = new long[Vocabulary.WORDS_MAX / Long.SIZE];
 
-        /// The document of a body, or -1.
-        int document(long body) {
-            if (bodies.length == 0 || body < bodies[0] || body > bodies[bodies.length - 1]) {
-                return -1;
-            }
-            int document = Arrays.binarySearch(bodies, body);
-            return document >= 0 && (live == null || live.get(document)) ? document : -1;
-        }
+    private long comparisons;
 
-        int relevance(int document) {
-            if (unsure != null && unsure.get(document)) {
-                return UNKNOWN;
-            }
-            for (int level = 0; level < levels.length; level++) {
-                if (levels[level].get(document)) {
-                    return TextQuery.relevance(level);
-                }
-            }
-            return 0;
-        }
-    }
-
-    Matches(List<Segment> segments) {
-        this.segments = List.copyOf(segments);
+    /// @param records by body; null for one that is not indexed
+    /// @param check called now and then; what it throws ends the search
+    Matches(TextQuery query, LongFunction<BytesRef> records, Vocabulary vocabulary, Runnable check) {
+        this.conditions = query.words().toArray(TextQuery.Word[]::new);
+        this.levels = query.levels();
+        this.records = records;
+        this.vocabulary = vocabulary;
+        this.check = check;
     }
 
     /// How relevant a body is: 1 to 100, 0 if it does not fit, [#UNKNOWN] if it has to be read to know.
-    int relevance(long body) {
-        for (Segment segment : segments) {
-            int document = segment.document(body);
-            if (document >= 0) {
-                return segment.relevance(document);
+    int relevance(Where where, long body) {
+        BytesRef record = records.apply(body);
+        if (record == null || record.length == WordRecord.MARK_BYTES) {
+            return UNKNOWN;
+        }
+        Scan scan = new Scan(record);
+        scan.list();
+        if (where == Where.TEXT && scan.unmet > 0) {
+            scan.list();
+        }
+        int worst = 0;
+        for (int level : scan.best) {
+            worst = Math.max(worst, level);
+        }
+        return worst == levels ? 0 : TextQuery.relevance(worst);
+    }
+
+    /// How often a word was compared with a condition.
+    long comparisons() {
+        return comparisons;
+    }
+
+    /// One pass over a record, which stops when all conditions are met exactly.
+    private final class Scan {
+        final int[] best = new int[conditions.length];
+        int unmet = conditions.length;
+        private final WordSet.Snapshot numbered = vocabulary.published();
+        private final BytesRef word = new BytesRef();
+        private final byte[] bytes;
+        private int at;
+
+        Scan(BytesRef record) {
+            bytes = record.bytes;
+            at = record.offset + WordRecord.MARK_BYTES;
+            Arrays.fill(best, levels);
+        }
+
+        void list() {
+            int blocks = next();
+            for (int block = 0; block < blocks; block++) {
+                long open = (long) BitUtil.VH_LE_LONG.get(bytes, at) & ~irrelevant[block];
+                at += Long.BYTES;
+                for (; open != 0; open &= open - 1) {
+                    if (completes(block * Long.SIZE + Long.numberOfTrailingZeros(open))) {
+                        return;
+                    }
+                }
+            }
+            int number = 0;
+            for (int left = next(); left > 0; left--) {
+                number += next();
+                if ((irrelevant[number / Long.SIZE] & 1L << number) == 0 && completes(number)) {
+                    return;
+                }
+            }
+            word.bytes = bytes;
+            for (int left = next(); left > 0 && unmet > 0; left--) {
+                word.length = next();
+                word.offset = at;
+                at += word.length;
+                compare();
             }
         }
-        return UNKNOWN;
+
+        /// @return whether all conditions are met after this numbered word
+        private boolean completes(int number) {
+            numbered.get(number, word);
+            if (!compare()) {
+                irrelevant[number / Long.SIZE] |= 1L << number;
+            }
+            return unmet == 0;
+        }
+
+        private int next() {
+            int value = bytes[at++];
+            if (value >= 0) {
+                return value;
+            }
+            int second = bytes[at++];
+            return (value & 0x7f) | (second & 0x7f) << 7 | (second < 0 ? bytes[at++] << 14 : 0);
+        }
+
+        /// @return whether the current word meets any condition
+        private boolean compare() {
+            boolean any = false;
+            for (int i = 0; i < conditions.length; i++) {
+                if (++comparisons % COMPARISONS_BETWEEN_CHECKS == 0) {
+                    check.run();
+                }
+                int level = conditions[i].level(word);
+                any |= level >= 0;
+                if (level >= 0 && level < best[i]) {
+                    best[i] = level;
+                    unmet -= level == 0 ? 1 : 0;
+                }
+            }
+            return any;
+        }
     }
 }

@@ -1,14 +1,12 @@
 package org.posthouse.fulltext;
 
 import java.io.IOException;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.Optional;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.OpenMessage;
 
 /// Says which of many messages contain a text: by the index where that is certain, else by reading them. For one
-/// search on one thread: the index is asked once, when it is first needed.
+/// search on one thread. It costs one look-up for each message that it is asked about.
 public final class SoughtText {
     /// A message that may have to be read.
     @FunctionalInterface
@@ -19,17 +17,20 @@ public final class SoughtText {
 
     private final Needle needle;
     private final Optional<FullText> index;
-    private final int messages;
     private final Runnable check;
-    private final Map<Where, Optional<Matches>> asked = new EnumMap<>(Where.class);
+    private Optional<Matches> matches = Optional.empty();
+    private boolean started;
 
-    /// @param messages in how many it is looked for
     /// @param check called now and then while the index is asked; what it throws ends the search
-    public SoughtText(Needle needle, Optional<FullText> index, int messages, Runnable check) {
+    public SoughtText(Needle needle, Optional<FullText> index, Runnable check) {
         this.needle = needle;
         this.index = index;
-        this.messages = messages;
         this.check = check;
+    }
+
+    /// The same; the number of messages makes no difference.
+    public SoughtText(Needle needle, Optional<FullText> index, int messages, Runnable check) {
+        this(needle, index, check);
     }
 
     /// How relevant a message is, up to 100: 0 if it does not contain the text.
@@ -63,8 +64,10 @@ public final class SoughtText {
     }
 
     private int known(Where where, long bodyId) {
-        Optional<Matches> found = asked.computeIfAbsent(
-                where, each -> index.flatMap(some -> some.find(needle.query(), each, messages, check)));
-        return found.isPresent() ? found.get().relevance(bodyId) : Matches.UNKNOWN;
+        if (!started) {
+            matches = index.flatMap(some -> some.find(needle.query(), check));
+            started = true;
+        }
+        return matches.isPresent() ? matches.get().relevance(where, bodyId) : Matches.UNKNOWN;
     }
 }

@@ -16,6 +16,8 @@ final class TextQuery {
     private static final int TWO_MISTAKES_CHARS = 8;
     /// Each of them is compared with every word of a message. People look for a few; what comes behind is left out.
     private static final int FUZZY_WORDS_MAX = 50;
+    /// The longest words of a phrase select the candidates, which are read anyway.
+    private static final int PHRASE_WORDS_MAX = 8;
 
     private final List<Word> words;
     private final int levels;
@@ -35,11 +37,6 @@ final class TextQuery {
     ///
     /// @param chars what RESEMBLES compares
     record Word(Fit fit, BytesRef bytes, String chars) {
-        /// Whether every word has to be looked at.
-        boolean looksAtAll() {
-            return fit != Fit.EQUALS && fit != Fit.BEGINS;
-        }
-
         /// How well a word fits: 0 is best, then mistakes are counted; -1 if it does not.
         int level(BytesRef word) {
             boolean whole =
@@ -86,9 +83,7 @@ final class TextQuery {
     }
 
     private TextQuery(List<Word> words, int levels, boolean decides) {
-        this.words = words.stream()
-                .sorted(Comparator.comparing(Word::looksAtAll)) // those that are quickly looked up first
-                .toList();
+        this.words = List.copyOf(words);
         this.levels = levels;
         this.decides = decides;
     }
@@ -119,7 +114,8 @@ final class TextQuery {
             }
             at = end;
         }
-        return new TextQuery(words, 1, decides);
+        words.sort(Comparator.comparingInt(word -> -word.bytes.length));
+        return new TextQuery(words.subList(0, Math.min(words.size(), PHRASE_WORDS_MAX)), 1, decides);
     }
 
     /// As [Tokens] cuts it.

@@ -1,9 +1,6 @@
 package org.posthouse.fulltext;
 
-import org.apache.lucene.analysis.TokenStream;
-import org.apache.lucene.analysis.tokenattributes.BytesTermAttribute;
 import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.util.BytesRefHash;
 
 /// The distinct words of a message: the longest runs of letters, digits, marks on letters and surrogates, whatever the
 /// language. So a text of such characters only occurs in the message exactly if it occurs in one of its words.
@@ -29,7 +26,7 @@ final class Tokens {
         }
     }
 
-    private final BytesRefHash words = new BytesRefHash();
+    private final WordSet words = new WordSet();
     private final char[] run = new char[CHARS_MAX];
     private final BytesRef word = new BytesRef(CHARS_MAX * CHAR_BYTES_MAX);
     private int length;
@@ -117,7 +114,6 @@ final class Tokens {
     /// For the next message.
     void clear() {
         words.clear();
-        words.reinit();
         length = 0;
         tooMany = false;
     }
@@ -134,29 +130,8 @@ final class Tokens {
         return words.get(number, into);
     }
 
-    /// All of them, for Lucene. To be used up before more are added.
-    TokenStream stream() {
-        return new Stream();
-    }
-
-    private final class Stream extends TokenStream {
-        private final BytesTermAttribute term = addAttribute(BytesTermAttribute.class);
-        private final BytesRef bytes = new BytesRef();
-        private int next;
-
-        @Override
-        public boolean incrementToken() {
-            clearAttributes();
-            if (next == words.size()) {
-                return false;
-            }
-            term.setBytesRef(words.get(next++, bytes));
-            return true;
-        }
-
-        @Override
-        public void reset() {
-            next = 0;
-        }
+    /// The length of all of them together.
+    int bytes() {
+        return words.bytes();
     }
 }

@@ -2,14 +2,14 @@
 /// reading the message. What a client may ask, and how it is answered, is the protocols' business.
 ///
 /// **On disk**, in a folder for each virtual server: a Lucene index, which is the node's own and can be deleted at any
-/// time. A document is a body, however many mailboxes hold it: its number, a mark of its content, and its distinct
-/// words ([Tokens]), those of the header and those of the rest apart; no text, no positions. The last commit says under
-/// which lineage of body numbers it was made ([TextIndex#open]).
+/// time. It maps each body, however many mailboxes hold it, to its distinct words ([WordRecord]); no text, no
+/// positions. Each commit also has the [Vocabulary] and the [Backlog]. docs/design/search.md gives the reasons.
 ///
 /// **Promises**:
 /// - What is found is what reading would find: words are so made that a text without blanks or signs in it occurs in a
 ///   message exactly if one of the message's words contains it. What is not certain is said to be a candidate, and
 ///   what is not in the index is said to be unknown ([Matches]).
+/// - A search reads the records of the messages that it searches, and no others.
 /// - A crash leaves an index that is behind, never one that is wrong. A damaged one is noticed when it is opened or
 ///   used, and made anew.
 /// - No thread that reads or writes here may be interrupted: Lucene's files would be closed under it.

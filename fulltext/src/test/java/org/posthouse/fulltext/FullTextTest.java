@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,19 +41,8 @@ class FullTextTest {
     }
 
     private static int known(FullText index, String text, long body) {
-        Optional<Matches> found = index.find(new Needle(text).query(), Where.TEXT, 1_000_000, () -> {});
-        return found.map(matches -> matches.relevance(body)).orElse(Matches.UNKNOWN);
-    }
-
-    private void damage() throws IOException {
-        try (Stream<Path> files = Files.list(texts)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".cfs")).toList()) {
-                byte[] bytes = Files.readAllBytes(file);
-                bytes[bytes.length / 2] ^= 1;
-                Files.write(file, bytes);
-            }
-        }
+        Optional<Matches> found = index.find(new Needle(text).query(), () -> {});
+        return found.map(matches -> matches.relevance(Where.TEXT, body)).orElse(Matches.UNKNOWN);
     }
 
     @Test
@@ -81,7 +72,7 @@ class FullTextTest {
     }
 
     @Test
-    void aNewOwnerLeavesItAloneForAMoment() throws Exception {
+    void aStartingReplicaIsLeftAloneForAMoment() throws Exception {
         try (FullText index = new FullText("test", texts, at.store, Duration.ZERO, Duration.ofHours(1))) {
             index.begin();
             assertThat(index.awaitCaughtUp(Duration.ofMillis(200))).isFalse();
@@ -91,18 +82,12 @@ class FullTextTest {
     }
 
     @Test
-    void whatWasDoneIsKeptWhenTheOwnerChangesInTheMiddle() throws Exception {
-        for (int i = 0; i < 600; i++) {
-            at.append(DOG);
-        }
-        try (TextIndex index = TextIndex.open(texts)) {
-            TextKeeper[] keeper = new TextKeeper[1];
-            IndexPace pace = new IndexPace(() -> keeper[0].added() >= 550);
-            keeper[0] = new TextKeeper(at.store.bodies(), index, pace, Duration.ZERO);
-            assertThat(keeper[0].sweep()).isFalse();
-        }
-        try (TextIndex after = TextIndex.open(texts)) {
-            assertThat(after.size()).isBetween(500, 550);
+    void aReplicaThatIsNotTheOwnerKeepsItToo() throws Exception {
+        at.store.gate().notLeader();
+        try (FullText index = at.keep(texts)) {
+            IndexedStore.awaitCaughtUp(index);
+            assertThat(known(index, "uick", 1)).isEqualTo(100);
+            assertThat(texts.resolve("progress")).hasContent("indexed 1\npending 0\n");
         }
     }
 
@@ -128,13 +113,13 @@ class FullTextTest {
     @Test
     void oneThatIsStillOpenIsWaitedForAndNotMadeAnew() throws Exception {
         FullText next;
-        try (TextIndex open = TextIndex.open(texts)) {
-            open.add(4_711, 1, false, new Tokens(), new Tokens());
-            open.commit();
+        try (TextIndex open = IndexedStore.open(texts)) {
+            open.add(4_711, 1, new Tokens(), new Tokens());
+            open.commit(Map.of());
             next = at.keep(texts);
             at.agrees(next, LOOKED);
-            open.add(4_712, 1, false, new Tokens(), new Tokens());
-            open.commit(); // its files are all there
+            open.add(4_712, 1, new Tokens(), new Tokens());
+            open.commit(Map.of()); // its files are all there
         }
         try (next) {
             IndexedStore.awaitCaughtUp(next);
@@ -143,38 +128,50 @@ class FullTextTest {
     }
 
     @Test
-    void whatDiedLeavesTheIndex() throws Exception {
-        try (TextIndex before = TextIndex.open(texts)) {
-            before.add(4_711, 1, false, new Tokens(), new Tokens());
-            before.lineage(1);
-            before.commit();
+    void itIsDeletedWhenTheReplicaIsGoneForGood() throws Exception {
+        IndexedStore.open(texts).close();
+        at.store.group().close();
+        CountDownLatch asked = new CountDownLatch(1);
+        try (FullText index = new FullText("test", texts, at.store, () -> {
+            asked.countDown();
+            return true;
+        })) {
+            index.begin();
+            assertThat(asked.await(1, TimeUnit.MINUTES)).isTrue();
         }
-        try (FullText index = at.keep(texts)) {
-            IndexedStore.awaitCaughtUp(index);
-        }
-        try (TextIndex after = TextIndex.open(texts)) {
-            assertThat(after.marks(0, Long.MAX_VALUE).keySet()).containsExactlyElementsOf(at.bodies());
-        }
+        assertThat(texts).doesNotExist();
     }
 
     @Test
-    void oneOfAnotherGenerationIsNotTrustedWhereItsNumbersMeanOtherBodies() throws Exception {
-        Tokens wrong = new Tokens();
-        wrong.add("absent".toCharArray(), 0, 6);
-        wrong.end();
-        try (TextIndex before = TextIndex.open(texts)) {
-            before.add(1, 1, false, wrong, wrong);
-            before.lineage(0);
-            before.commit();
-        }
+    void inAnotherLineageOnlyMatchingRecordsAreUsedAndAShortDiskAddsNone() throws Exception {
+        at.append(DOG);
         try (FullText index = at.keep(texts)) {
-            at.agrees(index, LOOKED); // at any moment
             IndexedStore.awaitCaughtUp(index);
-            assertThat(known(index, "absent", 1)).isZero();
-            assertThat(known(index, "quick", 1)).isEqualTo(100);
         }
-        try (TextIndex after = TextIndex.open(texts)) {
-            assertThat(after.lineage()).isEqualTo(1);
+        at.close();
+        at = new IndexedStore(folder.resolve("recovered"));
+        at.store.proposeOpen(2, 2).join();
+        at.append(FOX);
+        long reused = at.append("Subject: three\n\nabsent\n");
+        AtomicLong free = new AtomicLong();
+        CountDownLatch refused = new CountDownLatch(1);
+        IndexSpace space = new IndexSpace(
+                () -> {
+                    refused.countDown();
+                    return free.get();
+                },
+                1_000);
+        try (var index =
+                new FullText("test", texts, at.store.bodies(), () -> false, space, Duration.ZERO, Duration.ZERO)) {
+            index.begin();
+            assertThat(refused.await(1, TimeUnit.MINUTES)).isTrue();
+            at.agrees(index, LOOKED);
+            assertThat(known(index, "quick", 1)).isEqualTo(100);
+            assertThat(known(index, "lazy", reused)).isEqualTo(Matches.UNKNOWN);
+            free.set(Long.MAX_VALUE);
+            IndexedStore.awaitCaughtUp(index);
+            assertThat(known(index, "lazy", reused)).isZero();
+            assertThat(known(index, "absent", reused)).isEqualTo(100);
         }
     }
 
@@ -183,8 +180,10 @@ class FullTextTest {
         try (FullText index = at.keep(texts)) {
             IndexedStore.awaitCaughtUp(index);
         }
-        damage();
+        IndexedStore.damage(texts, new String(Folding.of("quick")));
         try (FullText index = at.keep(texts)) {
+            IndexedStore.awaitCaughtUp(index);
+            assertThat(known(index, "quick", 1)).isEqualTo(Matches.UNKNOWN);
             IndexedStore.awaitCaughtUp(index);
             assertThat(known(index, "uick", 1)).isEqualTo(100);
             at.agrees(index, LOOKED);
@@ -214,10 +213,12 @@ class FullTextTest {
         at.append(words.toString());
         try (FullText index = at.keep(texts)) {
             IndexedStore.awaitCaughtUp(index);
-            TextQuery query = new Needle("7").query();
-            assertThatThrownBy(() -> index.find(query, Where.TEXT, 1_000_000, () -> {
-                        throw new IllegalStateException("enough");
-                    }))
+            TextQuery query = new Needle("x").query();
+            assertThatThrownBy(() -> index.find(query, () -> {
+                                throw new IllegalStateException("enough");
+                            })
+                            .orElseThrow()
+                            .relevance(Where.TEXT, 2))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessage("enough");
             assertThat(known(index, "uick", 1)).isEqualTo(100);

@@ -3,10 +3,16 @@ package org.posthouse.fulltext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.apache.lucene.util.BytesRef;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -25,6 +31,7 @@ import org.posthouse.replication.LocalLog;
 /// A real store, to be searched with an index and without.
 final class IndexedStore implements AutoCloseable {
     static final Duration SOON = Duration.ofSeconds(60);
+    static final IndexSpace ROOMY = new IndexSpace(() -> Long.MAX_VALUE, 0);
     private static final String USER = "user@example.org";
 
     private final StoreMemory memory = new StoreMemory();
@@ -34,6 +41,39 @@ final class IndexedStore implements AutoCloseable {
     IndexedStore(Path folder) {
         group = new StorageGroup(folder, memory, StoreSettings.defaults(), new Gate("n1.1"));
         store = StoreService.openAlone(group, new LocalLog(group));
+    }
+
+    static TextIndex open(Path folder) throws IOException {
+        return TextIndex.open(folder, ROOMY);
+    }
+
+    static Matches find(TextIndex index, TextQuery query, Runnable check) {
+        RecordTable.Cursor cursor = index.cursor();
+        LongFunction<BytesRef> records = body -> {
+            try {
+                return cursor.get(body);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        return new Matches(query, records, index.vocabulary(), check);
+    }
+
+    /// Flips a bit wherever the files of an index have this text.
+    static void damage(Path folder, String text) throws IOException {
+        int damaged = 0;
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text);
+                if (at >= 0) {
+                    bytes[at] ^= 1;
+                    Files.write(file, bytes);
+                    damaged++;
+                }
+            }
+        }
+        assertThat(damaged).isPositive();
     }
 
     /// An index of it, kept from now on.
@@ -49,11 +89,17 @@ final class IndexedStore implements AutoCloseable {
 
     /// @return its body's number
     long append(byte[] message) throws IOException {
-        NewBody body;
+        return append(upload(message));
+    }
+
+    NewBody upload(byte[] message) throws IOException {
         try (MailStore.Upload upload = store.upload()) {
             upload.write(message);
-            body = upload.finish();
+            return upload.finish();
         }
+    }
+
+    long append(NewBody body) {
         Action.Appended appended = store.execute(
                 CommandId.NONE,
                 new Action.Append(
@@ -64,7 +110,7 @@ final class IndexedStore implements AutoCloseable {
     }
 
     long append(String message) throws IOException {
-        return append(message.replace("\n", "\r\n").getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        return append(message.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
     List<Long> bodies() {
@@ -78,10 +124,10 @@ final class IndexedStore implements AutoCloseable {
         }
     }
 
-    /// As a search does with an index. A mailbox so large that the index is always asked.
+    /// As a search does with an index.
     int search(Optional<FullText> index, Needle needle, Where where, long body) throws IOException {
         try (OpenMessage message = new OpenMessage(store.bodies(), body)) {
-            return new SoughtText(needle, index, 1_000_000, () -> {}).relevance(where, body, () -> message);
+            return new SoughtText(needle, index, () -> {}).relevance(where, body, () -> message);
         }
     }
 

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// One message that cannot be indexed is set aside; the others are found.
 class SetAsideTest {
-    private static final Logger LOG = (Logger) LoggerFactory.getLogger(TextKeeper.class);
+    private static final Logger LOG = (Logger) LoggerFactory.getLogger(BodyIndexer.class);
 
     @TempDir
     private Path folder;
@@ -62,15 +62,17 @@ class SetAsideTest {
     }
 
     private void onlyTheBadOneIsLeftOut(Bodies bodies, String why) throws IOException {
-        try (TextIndex index = TextIndex.open(folder.resolve("fulltext"))) {
-            TextKeeper keeper = new TextKeeper(bodies, index, new IndexPace(() -> false), Duration.ZERO, clock::get);
-            assertThat(keeper.sweep()).isTrue();
-            assertThat(keeper.sweep()).isTrue();
-            Matches found = index.find(new Needle("fox").query(), Where.TEXT, 1_000_000, () -> {})
-                    .orElseThrow();
-            assertThat(found.relevance(good)).isEqualTo(100);
-            assertThat(found.relevance(bad)).isEqualTo(Matches.UNKNOWN); // so it is read
-            assertThat(found.relevance(last)).isEqualTo(100);
+        try (TextIndex index = IndexedStore.open(folder.resolve("fulltext"))) {
+            BodyIndexer indexer = new BodyIndexer(bodies, index, clock::get);
+            for (var body : bodies.kept(0, 10)) {
+                assertThat(indexer.index(body)).isTrue();
+            }
+            index.refresh();
+            assertThat(index.marks(bad, bad, 1)).as("so it is not tried again").hasSize(1);
+            Matches found = IndexedStore.find(index, new Needle("fox").query(), () -> {});
+            assertThat(found.relevance(Where.TEXT, good)).isEqualTo(100);
+            assertThat(found.relevance(Where.TEXT, bad)).isEqualTo(Matches.UNKNOWN); // so it is read
+            assertThat(found.relevance(Where.TEXT, last)).isEqualTo(100);
         }
         List<String> warnings = said.list.stream()
                 .filter(event -> event.getLevel() == Level.WARN)

@@ -7,13 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.lucene.document.Document;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.SegmentInfos;
+import org.apache.lucene.index.SerialMergeScheduler;
+import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.Sort;
 import org.apache.lucene.search.SortField;
+import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.MMapDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,19 +43,17 @@ class TextIndexTest {
     }
 
     private static int found(TextIndex index, TextQuery query, Where where, long body) throws IOException {
-        return index.find(query, where, 1_000_000, TextIndexTest::unhurried)
-                .orElseThrow()
-                .relevance(body);
+        return IndexedStore.find(index, query, TextIndexTest::unhurried).relevance(where, body);
     }
 
     private static void addTwo(TextIndex index) throws IOException {
-        index.add(7, 70, false, tokens("subject: hello"), tokens("the quick brown fox"));
-        index.add(9, 90, false, tokens("subject: other"), tokens("jumps over the lazy dog"));
+        index.add(7, 70, tokens("subject: hello"), tokens("the quick brown fox"));
+        index.add(9, 90, tokens("subject: other"), tokens("jumps over the lazy dog"));
     }
 
     @Test
     void wordsAreFoundInsideWordsAndWhereTheyAre() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             addTwo(index);
             assertThat(found(index, "quick", 7)).isEqualTo(Matches.UNKNOWN); // not before
             index.refresh();
@@ -68,7 +71,7 @@ class TextIndexTest {
 
     @Test
     void whatResemblesIsLessRelevant() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             addTwo(index);
             index.refresh();
             for (Map.Entry<String, Integer> each : Map.of(
@@ -86,28 +89,28 @@ class TextIndexTest {
 
     @Test
     void whatIsReplacedOrRemovedIsNotFoundAnyMore() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             addTwo(index);
             index.refresh();
-            index.add(7, 71, true, tokens("subject: hello"), tokens("new"));
-            index.remove(List.of(9L));
+            index.add(7, 71, tokens("subject: hello"), tokens("new"));
+            index.remove(9);
             index.refresh();
             assertThat(found(index, "quick", 7)).isZero();
             assertThat(found(index, "new", 7)).isEqualTo(100);
             assertThat(found(index, "lazy", 9)).isEqualTo(Matches.UNKNOWN);
-            assertThat(index.marks(0, Long.MAX_VALUE)).isEqualTo(Map.of(7L, 71L));
+            assertThat(index.marks(0, Long.MAX_VALUE, 10)).isEqualTo(Map.of(7L, 71L));
         }
     }
 
     @Test
     void marksAreToldOfARange() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
-            index.addUnsure(11, 110, false);
+        try (TextIndex index = IndexedStore.open(folder)) {
+            index.addUnsure(11, 110);
             index.refresh();
             addTwo(index); // a segment of its own, with lower numbers
             index.refresh();
-            assertThat(index.marks(7, 11)).isEqualTo(Map.of(9L, 90L, 11L, 110L));
-            assertThat(index.marks(11, 20)).isEmpty();
+            assertThat(index.marks(8, 11, 10)).isEqualTo(Map.of(9L, 90L, 11L, 110L));
+            assertThat(index.marks(12, 20, 10)).isEmpty();
         }
     }
 
@@ -119,10 +122,10 @@ class TextIndexTest {
             many.add(word, 0, word.length);
             many.end();
         }
-        try (TextIndex index = TextIndex.open(folder)) {
-            index.addUnsure(1, 10, false);
-            index.add(2, 20, false, tokens("subject: 5"), many);
-            index.add(3, 30, false, tokens("subject: 5"), tokens(""));
+        try (TextIndex index = IndexedStore.open(folder)) {
+            index.addUnsure(1, 10);
+            index.add(2, 20, tokens("subject: 5"), many);
+            index.add(3, 30, tokens("subject: 5"), tokens(""));
             index.refresh();
             assertThat(found(index, "5", 1)).isEqualTo(Matches.UNKNOWN);
             assertThat(found(index, "5", 2)).isEqualTo(Matches.UNKNOWN);
@@ -131,26 +134,77 @@ class TextIndexTest {
     }
 
     @Test
-    void aFewMessagesAreQuickerRead() throws IOException {
-        Tokens many = new Tokens();
-        for (int i = 0; i < 2_000; i++) {
-            char[] word = Integer.toString(i).toCharArray();
-            many.add(word, 0, word.length);
-            many.end();
+    void aSearchCostsTheSameWhateverElseIsIndexed() throws IOException {
+        try (TextIndex index = IndexedStore.open(folder)) {
+            addTwo(index);
+            long alone = comparisons(index);
+            for (int body = 10; body < 3_000; body++) {
+                index.add(body, body, tokens("id" + body, "signature" + body), tokens("the lazy cat"));
+            }
+            assertThat(comparisons(index)).isEqualTo(alone).isPositive();
         }
-        try (TextIndex index = TextIndex.open(folder)) {
-            index.add(1, 10, false, tokens(), many);
-            index.refresh();
-            TextQuery query = TextQuery.exact("77".toCharArray());
-            assertThat(index.find(query, Where.TEXT, 1, TextIndexTest::unhurried))
-                    .isEmpty();
-            assertThat(index.find(query, Where.TEXT, 2, TextIndexTest::unhurried))
-                    .isPresent();
-            // One that is looked up costs nothing.
-            assertThat(index.find(TextQuery.exact("-77-".toCharArray()), Where.TEXT, 1, TextIndexTest::unhurried))
-                    .isPresent();
-            assertThat(index.find(TextQuery.exact("--".toCharArray()), Where.TEXT, 9, TextIndexTest::unhurried))
-                    .isEmpty();
+    }
+
+    private static long comparisons(TextIndex index) throws IOException {
+        index.refresh();
+        Matches matches = IndexedStore.find(index, TextQuery.exact("azy".toCharArray()), TextIndexTest::unhurried);
+        assertThat(matches.relevance(Where.TEXT, 9)).isEqualTo(100);
+        assertThat(matches.relevance(Where.TEXT, 7)).isZero();
+        return matches.comparisons();
+    }
+
+    /// A word of letters that no other number's word contains.
+    private static String word(int number) {
+        StringBuilder word = new StringBuilder("x");
+        Integer.toString(number).chars().forEach(digit -> word.append((char) (digit - '0' + 'a')));
+        return word.append('x').toString();
+    }
+
+    @Test
+    void theVocabularyIsBoundedAndSurvivesARestart() throws IOException {
+        int bodies = 160;
+        try (TextIndex index = IndexedStore.open(folder)) {
+            for (int body = 0; body < bodies; body++) {
+                Tokens words = tokens(IntStream.range(body * 1_000, (body + 1) * 1_000)
+                        .mapToObj(TextIndexTest::word)
+                        .toArray(String[]::new));
+                for (int again = 0; again < 5; again++) {
+                    index.add(body, 0, words, words);
+                }
+                if (body == bodies / 2) {
+                    index.commit(Map.of());
+                }
+            }
+            index.commit(Map.of());
+        }
+        try (TextIndex index = IndexedStore.open(folder)) {
+            assertThat(index.vocabulary().size()).isEqualTo(Vocabulary.WORDS_MAX);
+            assertThat(index.size()).isEqualTo(bodies);
+            for (int body = 0; body < bodies; body++) {
+                assertThat(found(index, word(body * 1_001), body)).isEqualTo(100);
+                assertThat(found(index, word((body + 1) * 1_001), body)).isZero();
+            }
+        }
+    }
+
+    @Test
+    void aMergeThatDoesNotFitIsNotStarted() throws IOException {
+        assertThat(segmentsOfThirtyFlushes(new IndexSpace(() -> 500, 1_000))).isEqualTo(30);
+        assertThat(segmentsOfThirtyFlushes(IndexedStore.ROOMY)).isLessThan(15);
+    }
+
+    private static int segmentsOfThirtyFlushes(IndexSpace space) throws IOException {
+        var config = new IndexWriterConfig()
+                .setMergePolicy(space.limit(new TieredMergePolicy()))
+                .setMergeScheduler(new SerialMergeScheduler())
+                .setMaxFullFlushMergeWaitMillis(0);
+        try (var directory = new ByteBuffersDirectory();
+                var writer = new IndexWriter(directory, config)) {
+            for (int i = 0; i < 30; i++) {
+                writer.addDocument(new Document());
+                writer.commit();
+            }
+            return SegmentInfos.readLatestCommit(directory).size();
         }
     }
 
@@ -162,37 +216,36 @@ class TextIndexTest {
             many.add(word, 0, word.length);
             many.end();
         }
-        try (TextIndex index = TextIndex.open(folder)) {
-            index.add(1, 10, false, tokens(), many);
+        try (TextIndex index = IndexedStore.open(folder)) {
+            index.add(1, 10, tokens(), many);
             index.refresh();
-            assertThatThrownBy(() -> index.find(TextQuery.exact("7".toCharArray()), Where.TEXT, 1_000, () -> {
-                        throw new IllegalStateException("enough");
-                    }))
+            assertThatThrownBy(() -> IndexedStore.find(index, TextQuery.exact("x".toCharArray()), () -> {
+                                throw new IllegalStateException("enough");
+                            })
+                            .relevance(Where.TEXT, 1))
                     .hasMessage("enough");
         }
     }
 
     @Test
     void onlyWhatWasCommittedOutlivesIt() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
-            assertThat(index.lineage()).isEqualTo(-1);
+        try (TextIndex index = IndexedStore.open(folder)) {
+            assertThat(index.committed("lineage")).isEmpty();
             addTwo(index);
-            index.lineage(3);
-            index.commit();
-            index.add(10, 100, false, tokens("late"), tokens());
+            index.commit(Map.of("lineage", "3"));
+            index.add(10, 100, tokens("late"), tokens());
         }
-        try (TextIndex index = TextIndex.open(folder)) {
-            assertThat(index.marks(0, 100)).isEqualTo(Map.of(7L, 70L, 9L, 90L));
-            assertThat(index.lineage()).isEqualTo(3);
-            index.verify(TextIndexTest::unhurried);
+        try (TextIndex index = IndexedStore.open(folder)) {
+            assertThat(index.marks(0, 100, 10)).isEqualTo(Map.of(7L, 70L, 9L, 90L));
+            assertThat(index.committed("lineage")).contains("3");
         }
     }
 
     @Test
     void twoCannotHaveItOpen() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             addTwo(index);
-            assertThatThrownBy(() -> TextIndex.open(folder)).isInstanceOf(TextIndex.InUseException.class);
+            assertThatThrownBy(() -> IndexedStore.open(folder)).isInstanceOf(TextIndex.InUseException.class);
             index.refresh();
             assertThat(found(index, "quick", 7)).isEqualTo(100);
         }
@@ -200,31 +253,25 @@ class TextIndexTest {
 
     @Test
     void oneOfAnotherReleaseIsMadeAnew() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
-            addTwo(index);
-            index.commit();
-        }
-        try (TextIndex index = TextIndex.open(folder)) {
-            assertThat(index.size()).isEqualTo(2);
-        }
         try (var directory = new MMapDirectory(folder);
                 var writer = new IndexWriter(
                         directory,
                         new IndexWriterConfig().setIndexSort(new Sort(new SortField("body", SortField.Type.LONG))))) {
-            writer.setLiveCommitData(Map.of("format", "1", "lineage", "1").entrySet());
+            writer.addDocument(new Document());
+            writer.setLiveCommitData(Map.of("format", "2", "lineage", "1").entrySet());
             writer.commit();
         }
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             assertThat(index.size()).isZero();
-            assertThat(index.lineage()).isEqualTo(-1);
+            assertThat(index.committed("lineage")).isEmpty();
         }
     }
 
     @Test
     void aDamagedOneIsMadeAnew() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             addTwo(index);
-            index.commit();
+            index.commit(Map.of());
         }
         try (Stream<Path> files = Files.list(folder)) {
             Path commit = files.filter(file -> file.getFileName().toString().startsWith("segments_"))
@@ -232,7 +279,7 @@ class TextIndexTest {
                     .orElseThrow();
             Files.write(commit, new byte[10], StandardOpenOption.WRITE);
         }
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             assertThat(index.size()).isZero();
             addTwo(index);
             index.refresh();
@@ -242,32 +289,20 @@ class TextIndexTest {
 
     @Test
     void aChangedByteIsFoundByReadingItThrough() throws IOException {
-        try (TextIndex index = TextIndex.open(folder)) {
+        try (TextIndex index = IndexedStore.open(folder)) {
             addTwo(index);
-            index.commit();
+            index.commit(Map.of());
         }
-        try (Stream<Path> files = Files.list(folder)) {
-            Path largest = files.filter(file -> file.getFileName().toString().endsWith(".cfs"))
-                    .findFirst()
-                    .orElseThrow();
-            byte[] bytes = Files.readAllBytes(largest);
-            bytes[bytes.length / 2] ^= 1;
-            Files.write(largest, bytes);
+        IndexedStore.damage(folder, "quick");
+        try (TextIndex index = IndexedStore.open(folder)) {
+            assertThatThrownBy(() -> index.marks(0, 100, 10)).hasMessage("checksum mismatch in record 7");
         }
-        boolean noticed = false;
-        try (TextIndex index = TextIndex.open(folder)) {
-            noticed = index.size() == 0; // where opening reads that byte
-            index.verify(TextIndexTest::unhurried);
-        } catch (IOException e) {
-            noticed = true;
-        }
-        assertThat(noticed).isTrue();
     }
 
     @Test
     void deletingTwiceDoesNoHarm() throws IOException {
-        try (TextIndex index = TextIndex.open(folder.resolve("one"))) {
-            index.commit();
+        try (TextIndex index = IndexedStore.open(folder.resolve("one"))) {
+            index.commit(Map.of());
         }
         TextIndex.delete(folder.resolve("one"));
         TextIndex.delete(folder.resolve("one"));

@@ -133,7 +133,7 @@ final class Search {
     }
 
     private void seek(Needle text) {
-        texts.put(text, new SoughtText(text, session.settings().fullText(), selected.size(), session::checkTime));
+        texts.put(text, new SoughtText(text, session.settings().fullText(), session::checkTime));
     }
 
     private boolean matches(SearchKey key, Candidate message) throws IOException {

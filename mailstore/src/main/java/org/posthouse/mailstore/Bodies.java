@@ -3,6 +3,7 @@ package org.posthouse.mailstore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
 /// The bytes of a store's messages, by body id.
@@ -33,14 +34,44 @@ public class Bodies {
     ///
     /// @param max how many at most
     public List<KeptBody> kept(long afterBodyId, int max) {
+        return kept(afterBodyId, Long.MAX_VALUE, max);
+    }
+
+    /// The same up to and including an id.
+    public List<KeptBody> kept(long afterBodyId, long lastBodyId, int max) {
         return source.read(index -> {
             List<KeptBody> found = new ArrayList<>();
             index.scan(new byte[] {Keys.BODY}, Keys.body(afterBodyId + 1), (key, value) -> {
-                Rows.BodyRow row = Rows.BodyRow.decode(value);
-                return found.add(new KeptBody(Keys.bodyOf(key), row.length(), row.crc32c())) && found.size() < max;
+                long id = Keys.bodyOf(key);
+                return id <= lastBodyId && found.add(decode(id, value)) && found.size() < max;
             });
             return found;
         });
+    }
+
+    /// Empty if no message has that body.
+    public Optional<KeptBody> find(long bodyId) {
+        byte[] value = source.read(index -> index.get(Keys.body(bodyId)));
+        return Optional.ofNullable(value).map(row -> decode(bodyId, row));
+    }
+
+    private static KeptBody decode(long bodyId, byte[] value) {
+        Rows.BodyRow row = Rows.BodyRow.decode(value);
+        return new KeptBody(bodyId, row.length(), row.crc32c());
+    }
+
+    /// While this stays the same, an id always means the same bytes. It changes with the generation of epochs, and when
+    /// the replica is refilled. Contains no blank.
+    public String lineage() {
+        return BodyFeed.lineage(source.group());
+    }
+
+    /// Follows the current replica. The callbacks run on the thread that applies the log and must return at once.
+    ///
+    /// @param applied called after each entry, and after the state was replaced by a copy
+    /// @param removed called with each body that an entry removed
+    public BodyFeed feed(Runnable applied, LongConsumer removed) {
+        return new BodyFeed(source, applied, removed);
     }
 
     /// Where a message with this body is, for an operator to read. Looks through all messages until it is found.

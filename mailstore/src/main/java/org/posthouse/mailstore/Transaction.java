@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -103,6 +104,15 @@ final class Transaction implements AutoCloseable {
         } catch (RocksDBException e) {
             throw new StoreException(StoreException.Kind.CORRUPT, "the index takes no more changes", e);
         }
+    }
+
+    /// Visits the keys that [#delete] took out of a table.
+    void deleted(byte table, Consumer<byte[]> visitor) {
+        rows.forEach((key, row) -> {
+            if (key.bytes[0] == table && row.before != null && row.now == null) {
+                visitor.accept(key.bytes);
+            }
+        });
     }
 
     /// By how much the digest changes; complete after [#gather].

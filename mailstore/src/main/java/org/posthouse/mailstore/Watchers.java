@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /// Who is to be woken when entries are applied. Callbacks return at once.
 final class Watchers {
@@ -13,6 +14,7 @@ final class Watchers {
 
     private final Map<Object, List<Runnable>> watchers = new ConcurrentHashMap<>(); // by mailbox id or user, or ALL
     private final Set<String> changedUsers = ConcurrentHashMap.newKeySet();
+    private final List<LongConsumer> ofRemovedBodies = new CopyOnWriteArrayList<>();
 
     MailStore.Watch watchMailbox(long mailbox, Runnable changed) {
         return watch(mailbox, changed);
@@ -24,6 +26,11 @@ final class Watchers {
 
     MailStore.Watch watchAll(Runnable applied) {
         return watch(ALL, applied);
+    }
+
+    MailStore.Watch watchRemovedBodies(LongConsumer removed) {
+        ofRemovedBodies.add(removed);
+        return () -> ofRemovedBodies.remove(removed);
     }
 
     private MailStore.Watch watch(Object what, Runnable changed) {
@@ -42,6 +49,9 @@ final class Watchers {
     void applied(Work work) {
         work.mailboxes().values().forEach(row -> changedUsers.add(row.user));
         work.users().forEach(changedUsers::add);
+        for (LongConsumer removed : ofRemovedBodies) {
+            work.rows.deleted(Keys.BODY, key -> removed.accept(Keys.bodyOf(key)));
+        }
         if (watchers.isEmpty()) {
             return;
         }

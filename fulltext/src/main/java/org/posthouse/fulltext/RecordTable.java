@@ -1,0 +1,209 @@
+package org.posthouse.fulltext;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.zip.CRC32C;
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.tokenattributes.BytesTermAttribute;
+import org.apache.lucene.analysis.tokenattributes.PayloadAttribute;
+import org.apache.lucene.document.Field;
+import org.apache.lucene.document.FieldType;
+import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.IndexOptions;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.MultiBits;
+import org.apache.lucene.index.MultiTerms;
+import org.apache.lucene.index.PostingsEnum;
+import org.apache.lucene.index.ReaderManager;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.index.Terms;
+import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.Bits;
+import org.apache.lucene.util.BytesRef;
+
+/// A sorted map from numbers to bytes in one field of a Lucene index. The key is a term and the value its payload,
+/// which unlike doc values can be read in any order. Each value has its own checksum, so opening verifies no file.
+final class RecordTable {
+    /// A cursor does not keep the buffer of a larger value: one search may have a thousand cursors.
+    private static final int BUFFER_BYTES_MAX = 16 << 10;
+
+    private static final FieldType TYPE = new FieldType();
+
+    static {
+        TYPE.setIndexOptions(IndexOptions.DOCS_AND_FREQS_AND_POSITIONS);
+        TYPE.setOmitNorms(true);
+        TYPE.freeze();
+    }
+
+    private final String field;
+    private final IndexWriter writer;
+    private final ReaderManager readers;
+    private final SingleToken token = new SingleToken();
+
+    @FunctionalInterface
+    interface Visitor {
+        /// @return whether to go on
+        boolean visit(long key, BytesRef value) throws IOException;
+    }
+
+    private record Segment(Terms terms, Bits live, long min, long max) {}
+
+    RecordTable(String field, IndexWriter writer, ReaderManager readers) {
+        this.field = field;
+        this.writer = writer;
+        this.readers = readers;
+    }
+
+    void put(long key, BytesRef value) throws IOException {
+        token.key = term(key);
+        token.value = new BytesRef(ByteBuffer.allocate(Integer.BYTES + value.length)
+                .putInt(checksum(token.key, value))
+                .put(value.bytes, value.offset, value.length)
+                .array());
+        writer.updateDocument(new Term(field, token.key), List.of(new Field(field, token, TYPE)));
+    }
+
+    void remove(long key) throws IOException {
+        writer.deleteDocuments(new Term(field, term(key)));
+    }
+
+    /// Visits the keys from `first` to `last` in ascending order.
+    void scan(long first, long last, Visitor visitor) throws IOException {
+        DirectoryReader reader = readers.acquire();
+        try {
+            Terms terms = MultiTerms.getTerms(reader, field);
+            TermsEnum keys = terms == null ? TermsEnum.EMPTY : terms.iterator();
+            Bits live = MultiBits.getLiveDocs(reader);
+            PostingsEnum postings = null;
+            BytesRef term = keys.seekCeil(term(first)) == TermsEnum.SeekStatus.END ? null : keys.term();
+            for (; term != null && key(term) <= last; term = keys.next()) {
+                postings = keys.postings(postings, PostingsEnum.PAYLOADS);
+                BytesRef value = value(term, postings, live);
+                if (value != null && !visitor.visit(key(term), value)) {
+                    return;
+                }
+            }
+        } finally {
+            readers.release(reader);
+        }
+    }
+
+    Cursor cursor() {
+        return new Cursor();
+    }
+
+    /// Looks up keys for one thread, fastest if they are close together. Holds no file open between calls.
+    final class Cursor {
+        private final List<Segment> segments = new ArrayList<>();
+        private DirectoryReader listed;
+        private Segment current;
+        private TermsEnum keys;
+        private PostingsEnum postings;
+
+        /// @return valid until the next call; null if the key is absent
+        BytesRef get(long key) throws IOException {
+            DirectoryReader reader = readers.acquire();
+            try {
+                if (!reader.equals(listed)) {
+                    list(reader);
+                }
+                BytesRef value = current == null ? null : get(current, key);
+                for (int i = 0; i < segments.size() && value == null; i++) {
+                    value = get(segments.get(i), key);
+                }
+                return value;
+            } finally {
+                readers.release(reader);
+            }
+        }
+
+        private BytesRef get(Segment segment, long key) throws IOException {
+            if (key < segment.min || key > segment.max) {
+                return null;
+            }
+            if (!segment.equals(current)) {
+                current = segment;
+                keys = segment.terms.iterator();
+            }
+            BytesRef term = term(key);
+            if (!keys.seekExact(term)) {
+                return null;
+            }
+            postings = keys.postings(postings, PostingsEnum.PAYLOADS);
+            BytesRef value = value(term, postings, segment.live);
+            if (value != null && value.length > BUFFER_BYTES_MAX) {
+                postings = null;
+            }
+            return value;
+        }
+
+        private void list(DirectoryReader reader) throws IOException {
+            segments.clear();
+            for (LeafReaderContext leaf : reader.leaves()) {
+                Terms terms = leaf.reader().terms(field);
+                if (terms != null) {
+                    segments.add(
+                            new Segment(terms, leaf.reader().getLiveDocs(), key(terms.getMin()), key(terms.getMax())));
+                }
+            }
+            // Where ranges overlap, the narrowest is the most likely to hold a key.
+            segments.sort(Comparator.comparingLong(segment -> segment.max - segment.min));
+            current = null;
+            listed = reader;
+        }
+    }
+
+    private BytesRef value(BytesRef term, PostingsEnum postings, Bits live) throws IOException {
+        for (int doc = postings.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = postings.nextDoc()) {
+            if (live == null || live.get(doc)) {
+                postings.nextPosition();
+                BytesRef stored = postings.getPayload();
+                var value = new BytesRef(stored.bytes, stored.offset + Integer.BYTES, stored.length - Integer.BYTES);
+                if (ByteBuffer.wrap(stored.bytes).getInt(stored.offset) != checksum(term, value)) {
+                    throw new IOException("checksum mismatch in " + field + " " + key(term));
+                }
+                return value;
+            }
+        }
+        return null;
+    }
+
+    private static int checksum(BytesRef term, BytesRef value) {
+        CRC32C crc = new CRC32C();
+        crc.update(term.bytes, term.offset, term.length);
+        crc.update(value.bytes, value.offset, value.length);
+        return (int) crc.getValue();
+    }
+
+    private static BytesRef term(long key) {
+        return new BytesRef(ByteBuffer.allocate(Long.BYTES).putLong(key).array());
+    }
+
+    private static long key(BytesRef term) {
+        return ByteBuffer.wrap(term.bytes).getLong(term.offset);
+    }
+
+    private static final class SingleToken extends TokenStream {
+        private final BytesTermAttribute term = addAttribute(BytesTermAttribute.class);
+        private final PayloadAttribute payload = addAttribute(PayloadAttribute.class);
+        private BytesRef key;
+        private BytesRef value;
+
+        @Override
+        public boolean incrementToken() {
+            clearAttributes();
+            if (value == null) {
+                return false;
+            }
+            term.setBytesRef(key);
+            payload.setPayload(value);
+            value = null;
+            return true;
+        }
+    }
+}
