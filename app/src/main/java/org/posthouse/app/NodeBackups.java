@@ -15,6 +15,8 @@ import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.Reply;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
 
@@ -28,7 +30,12 @@ record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKeys dkim)
         service.register(services);
         Repeating.start("backup-schedule", () -> {
             if (!agent.closed()) {
-                service.tick();
+                service.backUpIfDue();
+            }
+        });
+        Repeating.start("drill-schedule", () -> {
+            if (!agent.closed()) {
+                service.drillIfDue();
             }
         });
     }
@@ -56,6 +63,11 @@ record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKeys dkim)
     @Override
     public Optional<Link> link(String other) {
         return agent.links().link("node:" + other);
+    }
+
+    @Override
+    public LinkStream openBulk(String other, Opening opening) throws IOException {
+        return agent.links().openBulk("node:" + other, opening);
     }
 
     @Override

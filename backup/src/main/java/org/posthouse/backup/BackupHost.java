@@ -7,6 +7,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
 import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
 
@@ -33,6 +35,9 @@ public interface BackupHost {
     }
 
     Optional<Link> link(String node);
+
+    /// A stream on a connection of its own.
+    LinkStream openBulk(String node, Opening opening) throws IOException;
 
     Optional<StorageGroup> replica(String group);
 

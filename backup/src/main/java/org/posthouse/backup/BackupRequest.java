@@ -47,7 +47,12 @@ public record BackupRequest(Optional<Target> target, String key, Job job) {
 
     public record Run() implements Job {}
 
-    public record RunDrill() implements Job {}
+    /// @param full whether to restore all mail instead of the next sample
+    public record RunDrill(boolean full) implements Job {
+        public RunDrill() {
+            this(false);
+        }
+    }
 
     public record CheckAll() implements Job {}
 

@@ -4,35 +4,57 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IORunnable;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.mailstore.StoreSnapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes one restore point. What the point before has is not written again, unless its pack is missing, damaged, or
+/// Writes one restore point. What its [BackupBase] has is not written again, unless its pack is missing, damaged, or
 /// mostly garbage: so backups heal, and deleted mail frees its space.
 final class BackupRun implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
 
+    /// Between checkpoints, a run adds an eighth of what it has added so far, within these limits.
+    private static final long CHECKPOINT_BYTES_MIN = 8 << 20;
+
+    private static final long CHECKPOINT_BYTES_MAX = 256 << 20;
+
     final PackWriter mail;
     final PackWriter index;
+
+    /// For records that only checkpoints need.
+    final PackWriter partial;
+
+    final BackupBase base;
     final PackReader reader;
     final ResultDraft report;
 
     private final Repository repository;
     private final Repository.Catalog catalog;
     private final String id;
-    private final Optional<Point> parent;
-    private final Map<String, Point.Pack> reusable = new HashMap<>();
-    private final Map<String, Long> used = new HashMap<>();
+    private final IORunnable checkLock;
+    private final PackTable packs;
+    private final PackSet used = new PackSet();
+    private final List<BackupCheckpoint.Account> accounts = new ArrayList<>();
+    private boolean resumable;
+    private int checkpoints;
+    private long checkpointAt = CHECKPOINT_BYTES_MIN;
+    private long storedBytes;
 
-    /// Notes in the catalog that the run has begun, so that its objects are cleaned up if it never ends.
-    BackupRun(Repository repository, Repository.Catalog catalog, Instant now, ResultDraft report) throws IOException {
+    /// Notes in the catalog that the run has begun, so that it is resumed or cleaned up if it never ends.
+    ///
+    /// @param checkLock throws if the run has lost its lock
+    BackupRun(Repository repository, Repository.Catalog catalog, Instant now, IORunnable checkLock, ResultDraft report)
+            throws IOException {
+        this.checkLock = checkLock;
         this.repository = repository;
         this.catalog = catalog;
         this.report = report;
@@ -45,20 +67,20 @@ final class BackupRun implements Closeable {
         mail = new PackWriter(repository, id, "mail");
         index = new PackWriter(repository, id, "index");
         reader = new PackReader(repository);
-        parent = catalog.points().isEmpty()
-                ? Optional.empty()
-                : repository.point(catalog.points().lastKey());
-        Map<String, Long> stored = repository.storage().list("packs/");
-        parent.map(Point::packs).orElse(Map.of()).forEach((name, pack) -> {
-            if (pack.used() * 2 >= pack.content()
-                    && !catalog.damaged().contains(name)
-                    && Repository.copies(name).stream()
-                            .allMatch(copy -> stored.getOrDefault(copy, -1L) == pack.size())) {
-                reusable.put(name, pack);
-            }
-        });
-        catalog.retired().put(id, now.getEpochSecond());
-        repository.write(catalog);
+        partial = new PackWriter(repository, id, BackupCheckpoint.FOLDER + "partial");
+        packs = new PackTable(repository.temporary());
+        try {
+            base = new BackupBase(repository, catalog, now, packs);
+            catalog.retired().put(id, now.getEpochSecond());
+            repository.write(catalog);
+        } catch (IOException | RuntimeException e) {
+            packs.close();
+            throw e;
+        }
+        if (base.resumedBytes() > 0) {
+            report.notes.add(
+                    "Resumed an interrupted backup that had stored " + BackupResult.size(base.resumedBytes()) + ".");
+        }
     }
 
     /// Points are ordered by time. One out of order would not count as the newest, or would expire at once.
@@ -77,53 +99,98 @@ final class BackupRun implements Closeable {
     }
 
     /// Stores all objects of the point. It counts only after [#commit].
-    Point write(Point.Configuration cluster, Map<String, StoreSnapshot> stores) throws IOException {
+    Point write(Point.Configuration cluster, HeldSnapshots snapshots) throws IOException {
+        resumable = cluster.image().featureLevel() >= ClusterImage.LARGE_STORE_LEVEL;
         Map<String, Point.Server> servers = new TreeMap<>();
-        for (var store : stores.entrySet()) {
-            String lineage = Point.lineage(cluster.image(), store.getValue().header());
-            Optional<Point.Server> before = parent.map(point -> point.servers().get(store.getKey()));
+        for (String group : cluster.image().virtualServers().keySet()) {
+            StoreSnapshot store = snapshots.of(group);
             servers.put(
-                    store.getKey(), new ServerBackup(this, store.getKey(), store.getValue()).write(lineage, before));
+                    group,
+                    new ServerBackup(this, group, Point.lineage(cluster.image(), store.header()), store).write());
+            snapshots.release(group);
         }
-        Map<String, Point.Pack> packs = new TreeMap<>(mail.finish());
-        index.finish(); // The configuration changes each time, and would make garbage of a pack that it shared.
+        flush(); // The configuration changes each time, and would make garbage of a pack that it shared.
         Point.Ref configuration = use(index.add("cluster.json", cluster));
-        packs.putAll(index.finish());
-        long added = packs.entrySet().stream()
-                .mapToLong(pack -> pack.getValue().size()
-                        * Repository.copies(pack.getKey()).size())
-                .sum();
-        used.forEach((name, bytes) ->
-                packs.put(name, packs.getOrDefault(name, reusable.get(name)).using(bytes)));
+        flush();
         Point point = new Point(
-                new BackupResult.Summary(id, Point.time(id).getEpochSecond(), report.messages(), report.bytes(), added),
+                new BackupResult.Summary(
+                        id, Point.time(id).getEpochSecond(), report.messages(), report.bytes(), storedBytes),
                 configuration,
-                servers,
-                packs);
-        repository.write(Repository.pointName(id), point);
+                servers);
+        repository.write(point, used, packs);
         return point;
     }
 
-    /// Lists the point, and retires those that expire by it.
-    void commit(Point point, Optional<BackupRetention> retention) throws IOException {
-        catalog.retired().remove(id);
-        catalog.points().put(id, point.summary());
-        catalog.damaged().addAll(reader.damaged());
-        retention
-                .map(rule -> rule.kept(catalog.points().navigableKeySet()))
-                .ifPresent(kept -> Cleanup.retire(catalog, old -> !kept.contains(old), Point.time(id)));
-        repository.write(catalog);
+    /// Stores the open packs, and returns all that are new since the last call.
+    private Map<String, Point.Pack> flush() throws IOException {
+        Map<String, Point.Pack> stored = mail.finish();
+        stored.putAll(index.finish());
+        for (var pack : stored.entrySet()) {
+            String name = pack.getKey();
+            packs.put(name, pack.getValue().using(packs.get(name).used()));
+            used.add(name);
+            storedBytes += pack.getValue().size() * Repository.copies(name).size();
+        }
+        return stored;
     }
 
-    /// Frees the space of a run that has failed. No point names its objects, so they need not wait for [Cleanup].
+    /// Adds an account to the next checkpoint.
+    void saved(BackupCheckpoint.Account account) {
+        accounts.add(account);
+    }
+
+    boolean checkpointDue() {
+        return mail.added() + index.added() >= checkpointAt;
+    }
+
+    /// Lets a later run resume from here, if the cluster's format allows it.
+    ///
+    /// @param current saves the account that is in progress
+    void checkpoint(IORunnable current) throws IOException {
+        checkLock.run();
+        Map<String, Point.Pack> stored = flush();
+        if (resumable) {
+            current.run();
+            partial.finish();
+            // First, since a write that reports failure may still have happened.
+            List.of(mail, index, partial).forEach(PackWriter::keep);
+            repository.write(BackupCheckpoint.name(id, ++checkpoints), new BackupCheckpoint(stored, accounts));
+        }
+        accounts.clear();
+        long added = mail.added() + index.added();
+        checkpointAt = added + Math.clamp(added / 8, CHECKPOINT_BYTES_MIN, CHECKPOINT_BYTES_MAX);
+    }
+
+    /// Lists the point, and retires those that expire by it.
+    void commit(Point point, Optional<BackupRetention> retention, Instant now) throws IOException {
+        catalog.retired().remove(id);
+        catalog.points().put(id, point.summary());
+        reader.damaged().stream()
+                .filter(pack -> !pack.contains(BackupCheckpoint.FOLDER))
+                .forEach(catalog.damaged()::add);
+        retention
+                .map(rule -> rule.kept(catalog.points().navigableKeySet()))
+                .ifPresent(kept -> Cleanup.retire(catalog, old -> !kept.contains(old), now));
+        repository.write(catalog);
+        try {
+            for (String run :
+                    Stream.concat(base.failedRuns().stream(), Stream.of(id)).toList()) {
+                for (String name : repository.names(BackupCheckpoint.folder(run))) {
+                    repository.storage().delete(name);
+                }
+            }
+        } catch (IOException e) {
+            LOG.info("Deleting the checkpoints of backup {} failed, left for cleanup: {}", id, ResultDraft.reason(e));
+        }
+    }
+
+    /// Deletes what a failed run has stored since its last checkpoint.
     void abandon() {
         close();
         try {
-            for (String name : Repository.copies(Repository.pointName(id))) {
-                repository.storage().delete(name);
-            }
-            for (String name : repository.storage().list("packs/" + id + "/").keySet()) {
-                repository.storage().delete(name);
+            repository.delete(Repository.pointName(id));
+            for (PackWriter writer : List.of(mail, index, partial)) {
+                writer.discard();
             }
         } catch (IOException e) {
             LOG.info("What run {} has written is deleted later: {}", id, ResultDraft.reason(e));
@@ -131,23 +198,27 @@ final class BackupRun implements Closeable {
     }
 
     boolean reusable(String pack) {
-        return reusable.containsKey(pack) && !reader.damaged().contains(pack);
+        return base.reusable(pack) && !reader.damaged().contains(pack);
     }
 
     /// Notes that the point needs a file.
-    Point.Ref use(Point.Ref ref) {
+    Point.Ref use(Point.Ref ref) throws IOException {
         use(ref.pack(), ref.size());
         return ref;
     }
 
-    void use(String pack, long bytes) {
-        used.merge(pack, bytes, Long::sum);
+    void use(String pack, long bytes) throws IOException {
+        Point.Pack entry = packs.get(pack);
+        packs.put(pack, entry.using(entry.used() + bytes));
+        used.add(pack);
     }
 
     @Override
     public void close() {
         mail.close();
         index.close();
+        partial.close();
+        packs.close();
         reader.close();
     }
 }

@@ -47,9 +47,14 @@ public final class BackupService implements LinkService {
         services.registerVital(SnapshotService.KIND, LinkServices::nodes, new SnapshotService(host));
     }
 
-    /// Runs a scheduled job if one is due; for one thread, every few seconds.
-    public void tick() throws IOException {
-        jobs.tick();
+    /// Runs the scheduled backup if it is due; for one thread, every few seconds.
+    public void backUpIfDue() throws IOException {
+        jobs.tick(BackupSchedule.BACKUP);
+    }
+
+    /// The same for the drill, on another thread.
+    public void drillIfDue() throws IOException {
+        jobs.tick(BackupSchedule.DRILL);
     }
 
     /// Whether a node has the folder with a backup in it, or can work with the bucket.

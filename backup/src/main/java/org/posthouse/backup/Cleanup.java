@@ -3,14 +3,14 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /// Deletes in two steps. A point is retired in the catalog; days later its objects go, except those that the manifest
-/// of another point names.
+/// of another point names. A failed run is treated likewise once it can no longer be resumed.
 final class Cleanup {
     private static final Duration GRACE = Duration.ofDays(2);
 
@@ -25,41 +25,42 @@ final class Cleanup {
 
     /// The second step. The caller writes the catalog.
     static void sweep(Repository repository, Repository.Catalog catalog, Instant now) throws IOException {
-        List<String> due = catalog.retired().keySet().stream()
-                .filter(id -> catalog.retired().get(id) <= now.minus(GRACE).getEpochSecond())
-                .toList();
+        Set<String> due = new TreeSet<>(catalog.retired().keySet());
+        due.removeIf(id -> catalog.retired().get(id) > now.minus(GRACE).getEpochSecond());
         if (due.isEmpty()) {
             return;
         }
-        Set<String> needed = new HashSet<>();
+        due.removeAll(BackupCheckpoint.resumable(repository, catalog, now).keySet());
+        PackSet garbage = new PackSet();
+        List<String> others = new ArrayList<>();
+        for (String id : due) {
+            repository
+                    .storage()
+                    .list(
+                            "packs/" + id + "/",
+                            (name, _) -> (PackName.parse(name).isPresent() ? garbage : others).add(name));
+            repository.point(id, (name, _) -> garbage.add(name));
+            others.addAll(Repository.copies(Repository.pointName(id)));
+        }
         for (String id : catalog.points().keySet()) {
-            needed.addAll(objects(repository
-                    .point(id)
-                    .orElseThrow(() -> new IOException("restore point " + id
-                            + " cannot be read; give it up with 'posthouse backup forget " + id + "'"))));
+            if (!garbage.isEmpty()
+                    && repository.point(id, (name, _) -> garbage.remove(name)).isEmpty()) {
+                throw new IOException("restore point " + id
+                        + " cannot be read; give it up with 'posthouse backup forget " + id + "'");
+            }
         }
         for (String id : catalog.retired().keySet()) {
-            if (!due.contains(id)) {
-                repository.point(id).ifPresent(point -> needed.addAll(objects(point)));
+            if (!garbage.isEmpty() && !due.contains(id)) {
+                repository.point(id, (name, _) -> garbage.remove(name));
             }
         }
-        for (String id : due) {
-            Set<String> garbage = new LinkedHashSet<>(
-                    repository.storage().list("packs/" + id + "/").keySet());
-            repository.point(id).ifPresent(point -> garbage.addAll(objects(point)));
-            garbage.removeAll(needed);
-            garbage.addAll(Repository.copies(Repository.pointName(id)));
-            for (String name : garbage) {
-                repository.storage().delete(name);
-            }
-            catalog.damaged().removeAll(garbage);
-            catalog.retired().remove(id);
+        for (String name : garbage) {
+            repository.delete(name);
+            catalog.damaged().remove(name);
         }
-    }
-
-    private static List<String> objects(Point point) {
-        return point.packs().keySet().stream()
-                .flatMap(name -> Repository.copies(name).stream())
-                .toList();
+        for (String name : others) {
+            repository.storage().delete(name);
+        }
+        catalog.retired().keySet().removeAll(due);
     }
 }

@@ -144,7 +144,7 @@ final class ClusterRestore {
             if (Mailbox.communal(user)
                     || (present.containsKey(user)
                             && present.get(user).virtualServer().equals(group))) {
-                restore.account(user, below, resumed);
+                restore.wholeAccount(user, below, resumed);
             } else if (former.containsKey(user)) {
                 job.report()
                         .notes

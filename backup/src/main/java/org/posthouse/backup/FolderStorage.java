@@ -5,14 +5,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.nio.file.attribute.BasicFileAttributes;
 import org.apache.commons.io.file.PathUtils;
+import org.apache.commons.io.function.IOBiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,21 +67,31 @@ record FolderStorage(Path root) implements Storage {
     }
 
     @Override
-    public Map<String, Long> list(String prefix) throws IOException {
-        if (Files.notExists(root.resolve(prefix))) {
-            return Map.of();
-        }
-        try (Stream<Path> files = Files.find(root.resolve(prefix), 2, (_, found) -> found.isRegularFile())) {
-            return files.collect(Collectors.toMap(file -> root.relativize(file).toString(), file -> file.toFile()
-                    .length()));
-        }
+    public void list(String prefix, IOBiConsumer<String, Long> each) throws IOException {
+        Files.walkFileTree(root.resolve(prefix), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes found) throws IOException {
+                if (found.isRegularFile()) {
+                    each.accept(root.relativize(file).toString(), found.size());
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                // A running backup renames and deletes files.
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            }
+        });
     }
 
     @Override
     public void delete(String name) throws IOException {
         Path file = root.resolve(name);
-        if (Files.deleteIfExists(file) && PathUtils.isEmptyDirectory(file.getParent())) {
-            Files.delete(file.getParent());
+        while (Files.deleteIfExists(file)
+                && !file.getParent().equals(root)
+                && PathUtils.isEmptyDirectory(file.getParent())) {
+            file = file.getParent();
         }
     }
 }

@@ -83,7 +83,7 @@ final class HeldSnapshots implements Closeable {
                 try {
                     StoreSnapshot snapshot = node.equals(host.node())
                             ? here.take(group, least)
-                            : new RemoteSnapshot(link(node), group, least);
+                            : new RemoteSnapshot(host, node, group, least);
                     LOG.info("{}: reading the replica on {}; the owner is {}", group, node, owner);
                     return snapshot;
                 } catch (IOException | StoreException e) {
@@ -99,10 +99,14 @@ final class HeldSnapshots implements Closeable {
         return host.link(node).orElseThrow(() -> new IOException("it is down"));
     }
 
+    /// Lets the replica free the segments that only this snapshot still needs.
+    void release(String group) {
+        IOUtils.closeQuietly(
+                held.remove(group), e -> LOG.warn("A snapshot stays until the next start: {}", e.toString()));
+    }
+
     @Override
     public void close() {
-        held.values()
-                .forEach(snapshot -> IOUtils.closeQuietly(
-                        snapshot, e -> LOG.warn("A snapshot stays until the next start: {}", e.toString())));
+        held.keySet().forEach(this::release);
     }
 }

@@ -7,15 +7,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
-import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
@@ -24,24 +27,32 @@ import org.posthouse.mailstore.StoreSnapshot;
 
 /// One request while it is carried out, with its temporary files and snapshots. Each method returns a summary.
 final class Job implements Closeable {
-    /// A drill compares the checksums of one in so many packs, each week others.
-    private static final int CHECK_TURNS = 4;
+    private static final Duration CATALOG_WAIT_MAX = Duration.ofDays(1);
+    private static final Duration CATALOG_POLL = Duration.ofMillis(200);
 
     private final BackupHost host;
     private final BackupRequest request;
     private final ClusterImage image;
     private final Path work;
+    private final InstantSource clock;
     private final Instant now;
     private final ResultDraft report;
     private final HeldSnapshots snapshots;
     private Optional<PackReader> reader = Optional.empty();
 
-    Job(BackupHost host, BackupRequest request, ClusterImage image, Path parent, Instant now, ResultDraft report) {
+    Job(
+            BackupHost host,
+            BackupRequest request,
+            ClusterImage image,
+            Path parent,
+            InstantSource clock,
+            ResultDraft report) {
         this.host = host;
         this.request = request;
         this.image = image;
         this.work = parent.resolve(UUID.randomUUID().toString());
-        this.now = now;
+        this.clock = clock;
+        this.now = clock.instant();
         this.report = report;
         this.snapshots = new HeldSnapshots(host);
     }
@@ -170,7 +181,7 @@ final class Job implements Closeable {
         Repository repository = regular() ? existing() : adopted(false);
         Repository.Catalog catalog = own(repository);
         try {
-            Cleanup.sweep(repository, catalog, now); // first, so that a full disk gets room
+            Cleanup.sweep(repository, catalog, oldestReader()); // first, so that a full disk gets room
         } catch (IOException e) {
             report.notes.add("Expired backups are not deleted: " + ResultDraft.reason(e));
             warn(report.notes.getLast());
@@ -181,17 +192,19 @@ final class Job implements Closeable {
             throw new IOException("a virtual server was created or deleted just now; try again");
         }
         Point.Configuration configuration = new Point.Configuration(after, host.keys());
-        try (BackupRun run = new BackupRun(repository, catalog, now, report)) {
+        try (BackupRun run = new BackupRun(repository, catalog, now, lock::check, report)) {
             Point point;
             try {
-                point = run.write(configuration, stores);
+                point = run.write(configuration, snapshots);
                 lock.confirm();
             } catch (IOException | RuntimeException e) {
                 run.abandon();
                 throw e;
             }
             run.commit(
-                    point, regular() ? Optional.of(BackupRetention.parse(Field.KEEP.text(image))) : Optional.empty());
+                    point,
+                    regular() ? Optional.of(BackupRetention.parse(Field.KEEP.text(image))) : Optional.empty(),
+                    clock.instant());
             report.point = point.id();
             return "Restore point " + point.id() + " has " + report.progress() + "; "
                     + BackupResult.size(point.summary().addedBytes()) + " were added to " + target() + " by "
@@ -200,25 +213,48 @@ final class Job implements Closeable {
         }
     }
 
-    String drill(JobLock lock) throws IOException {
+    /// A restore, drill or check can run for days. Cleanup spares the points that existed when it began.
+    private Instant oldestReader() {
+        return Stream.of(Field.RESTORER, Field.VERIFIER)
+                .flatMap(field -> JobLock.heldSince(field, image).stream())
+                .filter(now::isAfter)
+                .min(Comparator.naturalOrder())
+                .orElse(now);
+    }
+
+    String drill(boolean full, JobLock writer) throws IOException {
         Restoring job = restoring();
         Point point = job.point(job.points(Long.MAX_VALUE).getFirst());
         report.point = point.id();
-        new Drill(job.repository(), job.reader(), report).run(point, image, snapshots);
+        long total = point.summary().bytes();
+        long budget = DrillRotation.restoreBytes(total);
+        boolean sample = !full && regular() && total > budget;
+        DrillRotation from = Field.DRILL_ROTATION.entry(image).isEmpty()
+                ? DrillRotation.START
+                : BackupJson.MAPPER.readValue(Field.DRILL_ROTATION.text(image), DrillRotation.class);
+        DrillRotation next = new Drill(job.repository(), job.reader(), sample ? budget : Long.MAX_VALUE, report)
+                .run(point, sample ? from : from.rewound(), image, snapshots);
         Repository.Catalog catalog = job.repository().catalog();
         catalog.damaged().addAll(job.reader().damaged());
-        long week = now.toEpochMilli() / BackupStatus.DRILL_EVERY_MILLIS;
         ResultDraft older = new ResultDraft();
-        Check.run(
-                job.repository(),
-                catalog,
-                pack -> !catalog.damaged().contains(pack) && Math.floorMod(pack.hashCode() + week, CHECK_TURNS) == 0,
-                older);
+        Check check = new Check(job.repository(), older);
+        check.run(
+                catalog, pack -> from.checks(pack, total) && !catalog.damaged().contains(pack));
         if (!older.problems().isEmpty()) { // The newest point decides whether the drill has succeeded.
             report.notes.addAll(older.problems());
             warn(older.problems().getFirst() + "; 'posthouse backup check' names all damage");
         }
-        noteDamage(job.repository(), catalog, lock);
+        noteDamage(job.repository(), writer, known -> {
+            boolean changed = check.update(known);
+            return known.addAll(job.reader().damaged()) || changed;
+        });
+        if (regular()) { // A sample that failed is repeated.
+            DrillRotation saved = (report.problems().isEmpty() ? next : from).afterCheck(total);
+            host.require(UpdateRegistry.of("", Field.DRILL_ROTATION.set(BackupJson.MAPPER.writeValueAsString(saved))));
+        }
+        if (sample) {
+            report.notes.add("This was a sample of " + BackupResult.size(total) + "; --full restores everything.");
+        }
         return "The drill has restored and compared " + report.progress() + " from " + point.id() + ".";
     }
 
@@ -227,19 +263,38 @@ final class Job implements Closeable {
         host.require(UpdateRegistry.of(BackupSchedule.shortened(line)));
     }
 
-    String check(JobLock lock) throws IOException {
+    String check(JobLock writer) throws IOException {
         Repository repository = existing();
-        Repository.Catalog catalog = repository.catalog();
-        long bytes = Check.run(repository, catalog, _ -> true, report);
-        noteDamage(repository, catalog, lock);
+        Check check = new Check(repository, report);
+        long bytes = check.run(repository.catalog(), _ -> true);
+        noteDamage(repository, writer, check::update);
         return "Checked " + BackupResult.size(bytes) + " in " + target() + ".";
     }
 
-    private void noteDamage(Repository repository, Repository.Catalog catalog, JobLock lock) throws IOException {
-        if (catalog.cluster().equals(image.id())
-                && !catalog.damaged().equals(repository.catalog().damaged())) {
-            lock.confirm();
-            repository.write(catalog);
+    /// Takes the writer's lock only if there is something new to record, and then waits for a running backup.
+    ///
+    /// @param update changes the damaged packs, and returns whether it did
+    private void noteDamage(Repository repository, JobLock writer, Predicate<PackSet> update) throws IOException {
+        Repository.Catalog catalog = repository.catalog();
+        if (!catalog.cluster().equals(image.id()) || !update.test(catalog.damaged())) {
+            return;
+        }
+        if (!writer.free(host.newest())) {
+            warn("damaged packs will be recorded when the running backup ends; see the log of " + host.node());
+            Instant deadline = clock.instant().plus(CATALOG_WAIT_MAX);
+            while (!writer.free(host.image()) && clock.instant().isBefore(deadline)) {
+                LockSupport.parkNanos(CATALOG_POLL.toNanos());
+            }
+        }
+        writer.acquire(host.newest(), "check", List.of());
+        try {
+            catalog = own(repository);
+            if (update.test(catalog.damaged())) {
+                writer.confirm();
+                repository.write(catalog);
+            }
+        } finally {
+            writer.release("", List.of());
         }
     }
 

@@ -1,7 +1,10 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -10,31 +13,56 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.UpdateRegistry;
 
-/// Lets one job in the cluster run at a time: an entry `NODE JOB NONCE` in the registry. It lapses when its node is
-/// down or has restarted.
+/// Lets one job in the cluster run at a time: an entry `NODE JOB NONCE MILLIS` in the registry. It lapses when its
+/// node is down or has restarted.
 final class JobLock {
     private static final long DOWN_MILLIS = 60_000;
 
     private final BackupHost host;
     private final Field field;
+    private final InstantSource clock;
 
     /// The entry of this process' job, or `""`.
     private String own = "";
 
-    JobLock(BackupHost host, Field field) {
+    JobLock(BackupHost host, Field field, InstantSource clock) {
+        this.clock = clock;
         this.host = host;
         this.field = field;
     }
 
     /// @param image by which the job was decided on
     synchronized void acquire(ClusterImage image, String job, List<UpdateRegistry.Write> besides) throws IOException {
-        if (!own.isEmpty() || (field.entry(image).isPresent() && !lapsed(image, Long.MAX_VALUE))) {
+        requireFree(image);
+        String entry = host.node() + " " + job + " " + UUID.randomUUID() + " " + clock.millis();
+        write(image, entry, "", besides);
+        own = entry;
+    }
+
+    synchronized boolean free(ClusterImage image) {
+        return own.isEmpty() && (field.entry(image).isEmpty() || lapsed(image, Long.MAX_VALUE));
+    }
+
+    synchronized void requireFree(ClusterImage image) throws IOException {
+        if (!free(image)) {
             String[] holder = (own.isEmpty() ? field.text(image) : own).split(" ", 3);
             throw new IOException("a " + holder[1] + " is running on " + holder[0] + "; try again when it is done");
         }
-        String entry = host.node() + " " + job + " " + UUID.randomUUID();
-        write(image, entry, "", besides);
-        own = entry;
+    }
+
+    /// When a lock was taken. Empty if it is free, or held by a release that does not record the time.
+    static Optional<Instant> heldSince(Field field, ClusterImage image) {
+        return Stream.of(field.text(image).split(" "))
+                .skip(3)
+                .findFirst()
+                .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis)));
+    }
+
+    /// Like [#confirm], but needs no quorum while this node's image shows the lock as held.
+    synchronized void check() throws IOException {
+        if (!field.text(host.image()).equals(own)) {
+            confirm();
+        }
     }
 
     /// @throws IOException if it has lapsed meanwhile

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
 import org.posthouse.cluster.BackupStatus.Field;
@@ -29,40 +31,44 @@ final class Jobs {
     private final InstantSource clock;
     private final JobLock writer;
     private final JobLock restorer;
-    private long idleSince;
+    private final JobLock verifier;
+    private final Map<BackupSchedule, Long> idleSince = new ConcurrentHashMap<>();
 
     /// @param work a folder of its own, which is emptied
     Jobs(BackupHost host, Path work, InstantSource clock) throws IOException {
         this.host = host;
         this.work = work;
         this.clock = clock;
-        writer = new JobLock(host, Field.WRITER);
-        restorer = new JobLock(host, Field.RESTORER);
-        idleSince = clock.millis();
+        writer = new JobLock(host, Field.WRITER, clock);
+        restorer = new JobLock(host, Field.RESTORER, clock);
+        verifier = new JobLock(host, Field.VERIFIER, clock);
+        Stream.of(BackupSchedule.values()).forEach(each -> idleSince.put(each, clock.millis()));
         if (Files.isDirectory(work)) {
             PathUtils.cleanDirectory(work);
         }
     }
 
-    /// Does what is due; for one thread.
-    void tick() throws IOException {
+    /// Runs a job if it is due; for one thread per job.
+    void tick(BackupSchedule next) throws IOException {
         long now = clock.millis();
         restorer.clearLapsed(now, (_, _) -> List.of());
-        writer.clearLapsed(now, (job, why) -> Stream.of(BackupSchedule.values())
-                .filter(each -> each.word().equals(job))
-                .flatMap(each -> each.failed(why).stream())
-                .toList());
+        for (JobLock lock : List.of(writer, verifier)) {
+            lock.clearLapsed(now, (job, why) -> Stream.of(BackupSchedule.values())
+                    .filter(each -> each.word().equals(job))
+                    .flatMap(each -> each.failed(why).stream())
+                    .toList());
+        }
         ClusterImage image = host.image();
-        if (Field.WRITER.entry(image).isPresent()) {
-            idleSince = now;
+        if ((next == BackupSchedule.BACKUP ? Field.WRITER : Field.VERIFIER)
+                .entry(image)
+                .isPresent()) {
+            idleSince.put(next, now);
             return;
         }
-        BackupSchedule next = BackupSchedule.DRILL.due(image) < BackupSchedule.BACKUP.due(image)
-                ? BackupSchedule.DRILL
-                : BackupSchedule.BACKUP;
         if (next.due(image) <= now
                 && (reaches(Field.TARGET.text(image))
-                        || (host.coordinates() && Math.max(idleSince, next.due(image)) <= now - UNCLAIMED_MILLIS))) {
+                        || (host.coordinates()
+                                && Math.max(idleSince.get(next), next.due(image)) <= now - UNCLAIMED_MILLIS))) {
             try {
                 run(next.request(), image, new ResultDraft());
             } catch (IOException e) {
@@ -83,12 +89,15 @@ final class Jobs {
     }
 
     private BackupResult run(BackupRequest request, ClusterImage image, ResultDraft report) throws IOException {
-
+        if (request.job() instanceof BackupRequest.Setup) {
+            verifier.requireFree(image); // A drill's outcome must not be recorded for another target.
+        }
         Instant now = clock.instant();
-        try (Job job = new Job(host, request, image, work, now, report)) {
+        try (Job job = new Job(host, request, image, work, clock, report)) {
             Optional<BackupSchedule> none = Optional.empty();
             Locked writing = new Locked(writer, image, now.toEpochMilli(), report);
             Locked restoring = new Locked(restorer, image, now.toEpochMilli(), report);
+            Locked verifying = new Locked(verifier, image, now.toEpochMilli(), report);
             return report.done(
                     switch (request.job()) {
                         case BackupRequest.Setup setup -> writing.run("set-up", none, () -> job.setUp(setup));
@@ -98,12 +107,12 @@ final class Jobs {
                                     job.regular() ? "backup" : "one-off-backup",
                                     Optional.of(BackupSchedule.BACKUP).filter(_ -> job.regular()),
                                     () -> job.backUp(writer));
-                        case BackupRequest.RunDrill _ ->
-                            writing.run(
+                        case BackupRequest.RunDrill drill ->
+                            verifying.run(
                                     job.regular() ? "drill" : "one-off-drill",
                                     Optional.of(BackupSchedule.DRILL).filter(_ -> job.regular()),
-                                    () -> job.drill(writer));
-                        case BackupRequest.CheckAll _ -> writing.run("check", none, () -> job.check(writer));
+                                    () -> job.drill(drill.full(), writer));
+                        case BackupRequest.CheckAll _ -> verifying.run("check", none, () -> job.check(writer));
                         case BackupRequest.Forget forget ->
                             writing.run("clean-up", none, () -> job.forget(forget.point()));
                         case BackupRequest.ListPoints _ -> job.listPoints();

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.zip.CRC32C;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BoundedInputStream;
@@ -26,6 +25,9 @@ final class PackReader implements Closeable {
     /// Each folder passes through all runs in turn. Without room for a few packs of each, none would be found again.
     private static final long CACHE_BYTES_PER_RUN = 16 << 20;
 
+    /// Bounds the number of entries when packs are small or missing.
+    private static final long ENTRY_BYTES_MIN = 256 << 10;
+
     private static final int IN_MEMORY_BYTES_MAX = 1 << 20;
 
     private final Repository repository;
@@ -33,7 +35,7 @@ final class PackReader implements Closeable {
     private final long cacheBytesMax;
     private final Set<String> runs = new HashSet<>();
     private final LinkedHashMap<String, Path> cache = new LinkedHashMap<>(16, 0.75f, true);
-    private final Set<String> damaged = new TreeSet<>();
+    private final Set<String> damaged = new PackSet();
     private long cacheBytes;
 
     /// The pack read last stays open for its next file; both are null while none is.
@@ -117,7 +119,7 @@ final class PackReader implements Closeable {
             runs.add(name.substring(0, name.lastIndexOf('/')));
             while (cacheBytes > Math.min(cacheBytesMax, cacheBytesBase + runs.size() * CACHE_BYTES_PER_RUN)) {
                 Path oldest = cache.pollFirstEntry().getValue();
-                cacheBytes -= Files.size(oldest);
+                cacheBytes -= Math.max(ENTRY_BYTES_MIN, Files.size(oldest));
                 Files.delete(oldest);
             }
             file = repository.temporary();
@@ -125,7 +127,7 @@ final class PackReader implements Closeable {
                 damaged.add(name);
             }
             cache.put(name, file);
-            cacheBytes += Files.size(file);
+            cacheBytes += Math.max(ENTRY_BYTES_MIN, Files.size(file));
         }
         return file;
     }

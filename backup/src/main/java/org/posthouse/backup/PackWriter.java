@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +25,7 @@ import org.apache.commons.io.IOUtils;
 /// Packs files into tar archives. Full ones are stored in the background while the next fills.
 final class PackWriter implements Closeable {
     /// Also bounds what one damaged byte can cost.
-    private static final int PACK_BYTES = 4 << 20;
+    static final int PACK_BYTES = 4 << 20;
 
     private static final int UNDER_WAY_MAX = 2;
 
@@ -34,12 +35,14 @@ final class PackWriter implements Closeable {
     private final Map<String, Point.Pack> stored = new ConcurrentHashMap<>();
     private final Deque<CompletableFuture<Void>> underWay = new ArrayDeque<>();
     private int count;
+    private int kept;
+    private long added;
     private String name;
     private Path file;
     private TarArchiveOutputStream tar;
     private long content;
 
-    /// @param kind `mail` or `index`
+    /// @param kind the start of the packs' names within the run
     PackWriter(Repository repository, String point, String kind) {
         this.repository = repository;
         this.prefix = "packs/" + point + "/" + kind + "-";
@@ -53,7 +56,7 @@ final class PackWriter implements Closeable {
 
     Point.Ref add(String entryName, long size, InputStream bytes) throws IOException {
         if (tar == null) {
-            name = prefix + ++count + ".tar.gz.age";
+            name = new PackName(prefix, ++count).toString();
             file = repository.temporary();
             tar = new TarArchiveOutputStream(
                     new BufferedOutputStream(Files.newOutputStream(file), Repository.BUFFER_BYTES), "UTF-8");
@@ -70,19 +73,38 @@ final class PackWriter implements Closeable {
         new CheckedInputStream(bytes, sum).transferTo(tar);
         tar.closeArchiveEntry();
         content += size;
+        added += size;
         if (tar.getBytesWritten() >= PACK_BYTES) {
             send();
         }
         return new Point.Ref(name, entryName, offset, size, (int) sum.getValue());
     }
 
-    /// Returns all packs, once they are stored.
+    /// Returns the packs since the last call, once they are stored.
     Map<String, Point.Pack> finish() throws IOException {
         if (tar != null) {
             send();
         }
         await(0);
-        return stored;
+        Map<String, Point.Pack> packs = new TreeMap<>(stored);
+        stored.clear();
+        return packs;
+    }
+
+    /// The bytes of all files so far.
+    long added() {
+        return added;
+    }
+
+    /// Exempts the packs so far from [#discard].
+    void keep() {
+        kept = count;
+    }
+
+    void discard() throws IOException {
+        for (int number = count; number > kept; number--) {
+            repository.delete(new PackName(prefix, number).toString());
+        }
     }
 
     private void send() throws IOException {

@@ -11,12 +11,11 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreSnapshot;
 
-/// The manifest of a restore point, and the records that it leads to (docs/backup-format.md).
+/// A restore point's [PointManifest] without its packs, and the records that it leads to (docs/backup-format.md).
 ///
 /// @param cluster a [Configuration]
 /// @param servers by storage group
-/// @param packs all that the point needs, by object name
-record Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> servers, Map<String, Pack> packs) {
+record Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> servers) {
     /// A point's id is its time.
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -63,7 +62,16 @@ record Point(BackupResult.Summary summary, Ref cluster, Map<String, Server> serv
     ///
     /// @param items an array of [Item]
     /// @param bodies their bytes by pack
-    record Listing(StoreSnapshot.Page page, Ref items, Map<String, Long> bodies) {}
+    record Listing(StoreSnapshot.Page page, Ref items, Map<String, Long> bodies) {
+        long bytes() {
+            return bodies.values().stream().reduce(0L, Long::sum);
+        }
+
+        /// Matches no page, so a later run reuses only its bodies.
+        Listing stale() {
+            return new Listing(new StoreSnapshot.Page(page.firstUid(), page.messages(), -1), items, bodies);
+        }
+    }
 
     record Item(StoreSnapshot.Message message, Ref eml) {}
 

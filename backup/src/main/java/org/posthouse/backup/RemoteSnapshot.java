@@ -33,8 +33,8 @@ final class RemoteSnapshot implements StoreSnapshot {
     private final DataOutputStream out;
     private final Header header;
 
-    RemoteSnapshot(Link node, String group, long least) throws IOException {
-        stream = node.open(opening(group, least));
+    RemoteSnapshot(BackupHost host, String node, String group, long least) throws IOException {
+        stream = host.openBulk(node, opening(group, least));
         in = new DataInputStream(stream.input());
         out = new DataOutputStream(new BufferedOutputStream(stream.output()));
         try {

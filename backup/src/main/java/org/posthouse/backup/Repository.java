@@ -8,16 +8,17 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.function.IOBiConsumer;
+import org.apache.commons.io.function.IOFunction;
 
 /// The objects of a backup in their storage: compressed, then encrypted. All but packs of mail are stored twice, since
 /// much depends on each.
@@ -43,7 +44,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
             String cluster,
             NavigableMap<String, BackupResult.Summary> points,
             Map<String, Long> retired,
-            Set<String> damaged) {}
+            PackSet damaged) {}
 
     /// Whether there is a backup, of which the label may be lost.
     ///
@@ -60,7 +61,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
                 || !catalog().points.isEmpty()) {
             return true;
         }
-        if (label.isPresent() || !storage.list("points/").isEmpty()) {
+        if (label.isPresent() || !names("points/").isEmpty()) {
             throw new IOException("the backup there is encrypted with "
                     + label.map(found -> "key " + found.key).orElse("another key") + ", not with " + key.fingerprint()
                     + "; give that with --key-file");
@@ -90,14 +91,28 @@ record Repository(Storage storage, BackupKey key, Path work) {
     /// With the points that are stored but not in it, so that losing it loses no point.
     Catalog catalog() throws IOException {
         Catalog catalog = read(CATALOG, Catalog.class)
-                .orElseGet(() -> new Catalog("", new TreeMap<>(), new TreeMap<>(), new TreeSet<>()));
-        for (String name : storage.list("points/").keySet()) {
+                .orElseGet(() -> new Catalog("", new TreeMap<>(), new TreeMap<>(), new PackSet()));
+        for (String name : names("points/")) {
             Matcher id = POINT.matcher(name);
             if (id.matches() && !catalog.points.containsKey(id.group(1)) && !catalog.retired.containsKey(id.group(1))) {
                 point(id.group(1)).ifPresent(point -> catalog.points.put(point.id(), point.summary()));
             }
         }
         return catalog;
+    }
+
+    /// Only for folders with few objects.
+    List<String> names(String prefix) throws IOException {
+        List<String> names = new ArrayList<>();
+        storage.list(prefix, (name, _) -> names.add(name));
+        return names;
+    }
+
+    /// Deletes all copies of an object.
+    void delete(String name) throws IOException {
+        for (String copy : copies(name)) {
+            storage.delete(copy);
+        }
     }
 
     void write(Catalog catalog) throws IOException {
@@ -110,7 +125,18 @@ record Repository(Storage storage, BackupKey key, Path work) {
 
     /// Empty if it is missing or damaged.
     Optional<Point> point(String id) throws IOException {
-        return read(pointName(id), Point.class).filter(point -> point.id().equals(id));
+        return parse(pointName(id), file -> PointManifest.read(file, id, Optional.empty()));
+    }
+
+    /// Also visits the packs that it needs.
+    Optional<Point> point(String id, IOBiConsumer<String, Point.Pack> packs) throws IOException {
+        return parse(pointName(id), file -> PointManifest.read(file, id, Optional.of(packs)));
+    }
+
+    void write(Point point, PackSet names, PackTable packs) throws IOException {
+        Path plain = temporary();
+        PointManifest.write(plain, point, names, packs);
+        store(pointName(point.id()), plain, 0);
     }
 
     void write(String name, Object value) throws IOException {
@@ -119,12 +145,14 @@ record Repository(Storage storage, BackupKey key, Path work) {
         store(name, plain, 0);
     }
 
-    private <T> Optional<T> read(String name, Class<T> type) throws IOException {
+    <T> Optional<T> read(String name, Class<T> type) throws IOException {
+        return parse(name, file -> Optional.of(BackupJson.MAPPER.readValue(file.toFile(), type)));
+    }
+
+    private <T> Optional<T> parse(String name, IOFunction<Path, Optional<T>> parser) throws IOException {
         Path plain = temporary();
         try {
-            return fetch(name, plain)
-                    ? Optional.of(BackupJson.MAPPER.readValue(plain.toFile(), type))
-                    : Optional.empty();
+            return fetch(name, plain) ? parser.apply(plain) : Optional.empty();
         } finally {
             Files.delete(plain);
         }

@@ -10,7 +10,6 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,6 +22,7 @@ import javax.net.ssl.SSLSocket;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.Pem;
@@ -39,7 +39,7 @@ final class S3Storage implements Storage {
     private static final int TRIES = 8;
     private static final int TEXT_BYTES_MAX = 4 << 20;
     private static final long OBJECT_BYTES_MAX = 2L << 30;
-    private static final int PAGES_MAX = 20_000;
+    private static final int PAGES_MAX = 1_000_000;
 
     /// A whole request may take so many times the longest silence.
     private static final int REQUEST_SILENCES = 30;
@@ -87,8 +87,7 @@ final class S3Storage implements Storage {
     }
 
     @Override
-    public Map<String, Long> list(String below) throws IOException {
-        Map<String, Long> sizes = new HashMap<>();
+    public void list(String below, IOBiConsumer<String, Long> each) throws IOException {
         String token = "";
         for (int page = 0; page < PAGES_MAX && (page == 0 || !token.isEmpty()); page++) {
             Element listed = xml(require(request(
@@ -99,12 +98,11 @@ final class S3Storage implements Storage {
             for (int i = 0; i < objects.getLength(); i++) {
                 Element object = (Element) objects.item(i);
                 if (text(object, "Key").startsWith(prefix + below)) {
-                    sizes.put(text(object, "Key").substring(prefix.length()), Long.parseLong(text(object, "Size")));
+                    each.accept(text(object, "Key").substring(prefix.length()), Long.parseLong(text(object, "Size")));
                 }
             }
             token = text(listed, "NextContinuationToken");
         }
-        return sizes;
     }
 
     private Element xml(String text) throws IOException {

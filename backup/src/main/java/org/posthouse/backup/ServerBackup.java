@@ -3,12 +3,14 @@ package org.posthouse.backup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOConsumer;
 import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Queued;
@@ -24,6 +26,7 @@ final class ServerBackup {
 
     private final BackupRun run;
     private final String group;
+    private final String lineage;
     private final StoreSnapshot store;
 
     /// Bodies of the account's changed pages, for mail that was flagged or moved.
@@ -32,35 +35,50 @@ final class ServerBackup {
     /// Bodies that several messages have.
     private final Recent<KeptBody, Point.Ref> shared = new Recent<>(KNOWN_BODIES_MAX);
 
-    ServerBackup(BackupRun run, String group, StoreSnapshot store) {
+    ServerBackup(BackupRun run, String group, String lineage, StoreSnapshot store) {
         this.run = run;
         this.group = group;
+        this.lineage = lineage;
         this.store = store;
     }
 
-    Point.Server write(String lineage, Optional<Point.Server> before) throws IOException {
-        // In another lineage, as after each failover of a shared folder, only checksums tell what is unchanged.
-        boolean continued =
-                before.filter(server -> server.lineage().equals(lineage)).isPresent();
+    Point.Server write() throws IOException {
         Map<String, Point.Ref> accounts = new TreeMap<>();
         for (String user : store.users().stream()
                 .filter(each -> !each.equals(Mailbox.UPLOADS))
                 .sorted()
                 .toList()) {
-            Optional<Point.Ref> ref = before.map(server -> server.accounts().get(user));
-            accounts.put(user, run.use(account(user, ref, continued)));
+            accounts.put(user, run.use(account(user)));
+            run.saved(new BackupCheckpoint.Account(group, lineage, user, accounts.get(user)));
         }
         return new Point.Server(
                 lineage,
                 store.header(),
                 accounts,
-                memos(before.map(Point.Server::memos).orElse(List.of())),
+                memos(run.base.server(group).map(Point.Server::memos).orElse(List.of())),
                 queue());
     }
 
-    private Point.Ref account(String user, Optional<Point.Ref> ref, boolean continued) throws IOException {
-        Optional<Point.Account> before =
-                ref.isEmpty() ? Optional.empty() : run.reader.tryRead(ref.get(), Point.Account.class);
+    private Point.Ref account(String user) throws IOException {
+        for (BackupCheckpoint.Account version : run.base.versions(group, user)) {
+            Optional<Point.Account> before = run.reader.tryRead(version.account(), Point.Account.class);
+            if (before.isPresent()) {
+                // In another lineage, as after each failover of a shared folder, only checksums tell what is unchanged.
+                Point.Account account = account(user, before, version.lineage().equals(lineage));
+                return account.equals(before.get())
+                                && run.reusable(version.account().pack())
+                        ? version.account()
+                        : run.index.add(accountFile(user), account);
+            }
+        }
+        return run.index.add(accountFile(user), account(user, Optional.empty(), false));
+    }
+
+    private String accountFile(String user) {
+        return group + "/accounts/" + Sha256.of(user).substring(0, 16) + ".json";
+    }
+
+    private Point.Account account(String user, Optional<Point.Account> before, boolean continued) throws IOException {
         Map<String, Point.Listing> changed =
                 new HashMap<>(before.map(Point.Account::listings).orElse(Map.of()));
         Map<String, Point.Listing> listings = new TreeMap<>();
@@ -86,19 +104,31 @@ final class ServerBackup {
                 if (!fits && changed.containsKey(key)) {
                     learn(changed.get(key));
                 }
-                Point.Listing listing = listings.containsKey(key) ? listings.get(key) : listing(folder, page);
-                listings.put(key, listing);
+                if (!listings.containsKey(key)) {
+                    listings.put(key, listing(folder, page, partial -> {
+                        changed.put(key, partial);
+                        savePartial(user, new Point.Account(mailbox, listings), changed);
+                    }));
+                }
+                Point.Listing listing = listings.get(key);
                 run.use(listing.items());
-                listing.bodies().forEach(run::use);
-                run.report.count(
-                        page.messages(), listing.bodies().values().stream().reduce(0L, Long::sum));
+                for (var pack : listing.bodies().entrySet()) {
+                    run.use(pack.getKey(), pack.getValue());
+                }
+                run.report.count(page.messages(), listing.bytes());
             }
         }
         earlier.clear();
-        Point.Account account = new Point.Account(mailbox, listings);
-        return before.equals(Optional.of(account)) && run.reusable(ref.get().pack())
-                ? ref.get()
-                : run.index.add(group + "/accounts/" + Sha256.of(user).substring(0, 16) + ".json", account);
+        return new Point.Account(mailbox, listings);
+    }
+
+    /// Saves the finished listings, and for the other pages those that locate bodies already stored.
+    private void savePartial(String user, Point.Account finished, Map<String, Point.Listing> changed)
+            throws IOException {
+        Map<String, Point.Listing> listings = new TreeMap<>(finished.listings());
+        changed.forEach((key, listing) -> listings.putIfAbsent(key, listing.stale()));
+        Point.Ref ref = run.partial.add(accountFile(user), new Point.Account(finished.mailbox(), listings));
+        run.saved(new BackupCheckpoint.Account(group, lineage, user, ref));
     }
 
     private boolean current(Point.Listing listing, StoreSnapshot.Page page) {
@@ -116,7 +146,10 @@ final class ServerBackup {
         }
     }
 
-    private Point.Listing listing(StoreSnapshot.Folder folder, StoreSnapshot.Page page) throws IOException {
+    /// @param checkpoint is given the part of the page that is stored at each checkpoint
+    private Point.Listing listing(
+            StoreSnapshot.Folder folder, StoreSnapshot.Page page, IOConsumer<Point.Listing> checkpoint)
+            throws IOException {
         List<StoreSnapshot.Message> messages = store.messages(folder.id(), page.firstUid());
         Map<Long, Point.Ref> refs = new HashMap<>();
         for (StoreSnapshot.Message message : messages) {
@@ -124,8 +157,43 @@ final class ServerBackup {
                     .or(() -> shared.get(message.body()))
                     .ifPresent(ref -> refs.put(message.body().bodyId(), ref));
         }
-        refs.putAll(
-                bodies(messages.stream().map(message -> message.body().bodyId()).filter(id -> !refs.containsKey(id))));
+        String file = group + "/listings/" + Point.Account.key(folder, page) + ".json";
+        Iterator<KeptBody> missing = messages.stream()
+                .map(StoreSnapshot.Message::body)
+                .filter(body -> !refs.containsKey(body.bodyId()))
+                .distinct()
+                .toList()
+                .iterator();
+        do {
+            refs.putAll(bodies(nextBatch(missing)));
+            if (run.checkpointDue()) {
+                List<StoreSnapshot.Message> stored = messages.stream()
+                        .filter(message -> refs.containsKey(message.body().bodyId()))
+                        .toList();
+                run.checkpoint(() -> checkpoint.accept(writeListing(run.partial, file, page, stored, refs)));
+            }
+        } while (missing.hasNext());
+        return writeListing(run.index, file, page, messages, refs);
+    }
+
+    /// The ids of about a pack of bodies.
+    private static Stream<Long> nextBatch(Iterator<KeptBody> bodies) {
+        Stream.Builder<Long> ids = Stream.builder();
+        for (long bytes = 0; bytes < PackWriter.PACK_BYTES && bodies.hasNext(); ) {
+            KeptBody body = bodies.next();
+            ids.add(body.bodyId());
+            bytes += body.length();
+        }
+        return ids.build();
+    }
+
+    private Point.Listing writeListing(
+            PackWriter writer,
+            String file,
+            StoreSnapshot.Page page,
+            List<StoreSnapshot.Message> messages,
+            Map<Long, Point.Ref> refs)
+            throws IOException {
         List<Point.Item> items = new ArrayList<>();
         Map<String, Long> bytes = new TreeMap<>();
         for (StoreSnapshot.Message message : messages) {
@@ -140,8 +208,7 @@ final class ServerBackup {
             items.add(new Point.Item(message, ref));
             bytes.merge(ref.pack(), ref.size(), Long::sum);
         }
-        return new Point.Listing(
-                page, run.index.add(group + "/listings/" + Point.Account.key(folder, page) + ".json", items), bytes);
+        return new Point.Listing(page, writer.add(file, items), bytes);
     }
 
     private Map<Long, Point.Ref> bodies(Stream<Long> ids) throws IOException {
@@ -179,7 +246,9 @@ final class ServerBackup {
                 !some.isEmpty();
                 some = store.queued(some.getLast().number())) {
             Map<Long, Point.Ref> refs = bodies(some.stream().map(Queued::bodyId));
-            refs.values().forEach(run::use);
+            for (Point.Ref ref : refs.values()) {
+                run.use(ref);
+            }
             files.add(run.use(run.index.add(
                     group + "/queue/" + some.getFirst().number() + ".json",
                     some.stream()

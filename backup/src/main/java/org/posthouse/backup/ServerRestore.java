@@ -80,13 +80,20 @@ final class ServerRestore {
         mail.numbers().passLost(store, numbers);
     }
 
-    /// @return empty if it cannot be read
-    Optional<Point.Account> account(String user, String below, boolean resumed) throws IOException {
-        Optional<Point.Account> account = read(saved.accounts().get(user), Point.Account.class, "the mail of " + user);
+    void wholeAccount(String user, String below, boolean resumed) throws IOException {
+        Optional<Point.Account> account = readAccount(user);
         if (account.isPresent()) {
             mail.account(account.get(), new MailRestore.Route(user, user, below), resumed);
         }
-        return account;
+    }
+
+    /// @return empty if it cannot be read
+    Optional<Point.Account> readAccount(String user) throws IOException {
+        return read(saved.accounts().get(user), Point.Account.class, "the mail of " + user);
+    }
+
+    void slice(AccountSlice slice) throws IOException {
+        mail.account(slice.account(), new MailRestore.Route(slice.user(), slice.user(), ""), false);
     }
 
     /// Records name messages by UID, so a record must never meet another message than its own.

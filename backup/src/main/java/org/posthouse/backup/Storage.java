@@ -2,7 +2,7 @@ package org.posthouse.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
+import org.apache.commons.io.function.IOBiConsumer;
 
 /// Named objects in a folder or bucket. Thread-safe.
 interface Storage {
@@ -12,10 +12,10 @@ interface Storage {
     /// @return false if there is no such object
     boolean get(String name, Path into) throws IOException;
 
-    /// Sizes by name. The list may be incomplete, so nothing is ever deleted because of what it lacks.
+    /// Visits names and sizes. The list may be incomplete, so nothing is ever deleted because of what it lacks.
     ///
     /// @param prefix ends with `/`
-    Map<String, Long> list(String prefix) throws IOException;
+    void list(String prefix, IOBiConsumer<String, Long> each) throws IOException;
 
     /// Nothing if there is no such object.
     void delete(String name) throws IOException;

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,7 +48,9 @@ class BackupTest extends WithBackup {
             other.run(named(new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.empty(), true)));
             String second = other.run(new BackupRequest.Run()).point();
             Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
-            assertThat(repository.point(second).orElseThrow().packs().keySet())
+            List<String> packs = new ArrayList<>();
+            repository.point(second, (name, _) -> packs.add(name));
+            assertThat(packs)
                     .filteredOn(name -> name.contains("/mail-"))
                     .map(backup::resolve)
                     .containsExactly(pack(first, "mail-1"), pack(second, "mail-1"));
@@ -120,16 +123,16 @@ class BackupTest extends WithBackup {
     @Test
     void theScheduleRunsBackupsAndDrillsAndMissesAnUnmountedDisk() throws IOException {
         node.now = Instant.parse("2026-03-02T23:00:00Z");
-        node.jobs.tick();
-        node.jobs.tick();
-        node.jobs.tick();
+        node.tick();
+        node.tick();
+        node.tick();
         assertThat(points()).containsExactly("20260302T230000Z");
         assertThat(Instant.ofEpochMilli(BackupSchedule.BACKUP.due(node.image())))
                 .isEqualTo("2026-03-03T00:00:00Z");
         assertThat(Instant.ofEpochMilli(BackupSchedule.DRILL.due(node.image()))).isEqualTo("2026-03-09T23:00:00Z");
         Files.move(backup, dir.resolve("unmounted"));
         node.now = Instant.parse("2026-03-03T00:10:00Z");
-        node.jobs.tick();
+        node.tick();
         assertThat(node.status().backupFailure()).contains("mounted");
         assertThat(backup).doesNotExist();
         assertThat(Instant.ofEpochMilli(BackupSchedule.BACKUP.due(node.image())))

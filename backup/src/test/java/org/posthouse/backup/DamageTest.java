@@ -64,7 +64,8 @@ class DamageTest extends WithBackup {
                 HeldSnapshots source = new HeldSnapshots(other)) {
             other.append(ANN, "A", "two");
             ResultDraft report = new ResultDraft();
-            new Drill(repository, new PackReader(repository), report).run(point, node.image(), source);
+            new Drill(repository, new PackReader(repository), Long.MAX_VALUE, report)
+                    .run(point, DrillRotation.START, node.image(), source);
             assertThat(report.problems()).containsExactly(ANN + ", A: UIDs 1 differ from the live store");
         }
     }
@@ -103,26 +104,26 @@ class DamageTest extends WithBackup {
     @Test
     void aKilledNodeLeavesNoRestorePoint() throws IOException {
         node.append(ANN, "A", "one");
-        JobLock lock = new JobLock(node, BackupStatus.Field.WRITER);
+        JobLock lock = new JobLock(node, BackupStatus.Field.WRITER, () -> node.now);
         lock.acquire(node.image(), "backup", List.of());
         assertThatThrownBy(() -> lock.acquire(node.image(), "drill", List.of()))
                 .hasMessageStartingWith("a backup is running on old");
         Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
         Path left;
-        try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, new ResultDraft());
+        try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, () -> {}, new ResultDraft());
                 HeldSnapshots stores = new HeldSnapshots(node)) {
             left = pack(
-                    run.write(new Point.Configuration(node.image(), Map.of()), stores.all())
+                    run.write(new Point.Configuration(node.image(), Map.of()), stores)
                             .id(),
                     "mail-1");
         }
-        node.jobs.tick();
+        node.tick();
         assertThat(node.status().backupFailure()).isEqualTo("old stopped during the backup");
         assertThatThrownBy(lock::confirm).hasMessageContaining("taken for dead");
         assertThat(points()).isEmpty();
         assertThat(left).exists();
         node.now = node.now.plus(Duration.ofDays(2));
-        node.jobs.tick();
+        node.tick();
         assertThat(points()).hasSize(1);
         assertThat(left).doesNotExist();
     }

@@ -31,6 +31,7 @@ final class FakeBucket implements AutoCloseable {
 
     FakeBucket() throws IOException {
         server.createContext("/mail", this::answer);
+        server.setExecutor(Thread.ofPlatform().daemon()::start);
         server.start();
     }
 

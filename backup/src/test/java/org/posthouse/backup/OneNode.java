@@ -27,6 +27,8 @@ import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.link.Link;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Opening;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -105,9 +107,14 @@ public final class OneNode implements BackupHost, AutoCloseable {
     }
 
     public void append(String user, String name, String text, String... flags) throws IOException {
+        append(user, name, 0, text, flags);
+    }
+
+    /// @param uid 0 for the next
+    void append(String user, String name, long uid, String text, String... flags) throws IOException {
         try (FolderWriter writer = mail("vs1", user).writer(Action.ImportFolder.named(name))) {
             writer.add(new Action.ImportMessage(
-                    0,
+                    uid,
                     "",
                     new Action.NewMessage(
                             writer.upload(new ByteArrayInputStream(text.getBytes(UTF_8))),
@@ -191,6 +198,11 @@ public final class OneNode implements BackupHost, AutoCloseable {
                 new ResultDraft());
     }
 
+    void tick() throws IOException {
+        jobs.tick(BackupSchedule.BACKUP);
+        jobs.tick(BackupSchedule.DRILL);
+    }
+
     BackupStatus status() {
         return BackupStatus.of(image);
     }
@@ -216,7 +228,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
     }
 
     @Override
-    public Reply submit(Command command) {
+    public synchronized Reply submit(Command command) {
         Decision decision = Coordinator.decide(
                 image, new Command.Request(UUID.randomUUID().toString(), command), now.toEpochMilli());
         apply(decision.events().toArray(Event[]::new));
@@ -226,6 +238,11 @@ public final class OneNode implements BackupHost, AutoCloseable {
     @Override
     public Optional<Link> link(String node) {
         return Optional.empty();
+    }
+
+    @Override
+    public LinkStream openBulk(String node, Opening opening) throws IOException {
+        throw new IOException("no link to " + node);
     }
 
     @Override

@@ -83,8 +83,9 @@ class S3Test extends WithBackup {
             Repository repository =
                     new Repository(new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO), KEY, dir);
             bucket.faults = request -> request.contains("/mail-") ? 503 : 0;
-            try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, new ResultDraft())) {
-                assertThatThrownBy(() -> run.write(new Point.Configuration(node.image(), Map.of()), stores.all()))
+            try (BackupRun run =
+                    new BackupRun(repository, repository.catalog(), node.now, () -> {}, new ResultDraft())) {
+                assertThatThrownBy(() -> run.write(new Point.Configuration(node.image(), Map.of()), stores))
                         .hasMessageContaining("503: Trouble");
             }
             assertThat(repository.catalog().points()).isEmpty();

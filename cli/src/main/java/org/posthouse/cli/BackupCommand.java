@@ -198,9 +198,15 @@ final class BackupCommand extends OperatorCommand {
     @Command(
             name = "drill",
             mixinStandardHelpOptions = true,
-            description = "Restore the newest point into a scratch store and compare it with the live mail.")
-    int drill(@Mixin BackupOptions.From from) throws IOException {
-        return from.run(this, _ -> new BackupRequest.RunDrill());
+            description = {
+                "Restore the newest point into a scratch store and compare it with the live mail.",
+                "Above 2 GB, each drill takes the next sample."
+            })
+    int drill(
+            @Mixin BackupOptions.From from,
+            @Option(names = "--full", description = "Restore all mail instead of a sample.") boolean full)
+            throws IOException {
+        return from.run(this, _ -> new BackupRequest.RunDrill(full));
     }
 
     @Command(

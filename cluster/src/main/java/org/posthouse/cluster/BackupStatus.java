@@ -46,7 +46,9 @@ public record BackupStatus(
         LAST_DRILL,
         DRILL_FAILURE,
         DRILL_TRIED,
+        DRILL_ROTATION,
         WRITER,
+        VERIFIER,
         RESTORER,
         RESTORING_CLUSTER;
 

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Processes;
@@ -34,7 +35,7 @@ final class BackupCampaign extends Campaign {
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(30);
     private static final String USER = "user1@example.org";
     private static final String OWN_PASSWORD = "only the backup knows it";
-    private static final int LARGE_MESSAGES = 6;
+    private static final int LARGE_MESSAGES = 10;
 
     @Option(
             names = "--seconds",
@@ -142,9 +143,9 @@ final class BackupCampaign extends Campaign {
         FutureTask<String> writing =
                 new FutureTask<>(() -> cluster.command(COMMAND_LIMIT, "backup", "run", "--node", victim.name()));
         Thread.startVirtualThread(writing);
-        Wait.until(
-                "the second run stores a pack",
-                () -> backup.resolve("packs").toFile().list().length > 1);
+        Wait.until("the second run stores a checkpoint", () -> Stream.of(
+                        backup.resolve("packs").toFile().listFiles())
+                .anyMatch(run -> Files.exists(run.toPath().resolve("resume/checkpoint-1.json.gz.age"))));
         Processes.kill(victim.pid());
         Wait.until("the command ends", writing::isDone);
         cluster.await(
@@ -156,7 +157,8 @@ final class BackupCampaign extends Campaign {
                                 && cluster.command("backup", "list").equals(points),
                         "%s was killed while writing: the command fails, and there is no new restore point",
                         victim.name());
-        command(cluster, "backup", "run");
+        String resumed = cluster.command(COMMAND_LIMIT, "backup", "run").strip();
+        report().expect(resumed.contains("Resumed"), "another node resumes the backup: %s", resumed);
         cluster.startNode(victim.name());
         awaitSafe(cluster);
     }

@@ -1,0 +1,29 @@
+package org.posthouse.backup;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The object name of a pack. Each [PackWriter] numbers its packs from 1.
+///
+/// @param series the part before the number, such as `packs/ID/mail-`
+record PackName(String series, int number) {
+    private static final Pattern SHAPE = Pattern.compile("(packs/.+-)([1-9]\\d{0,7})\\.tar\\.gz\\.age(?:\\.copy)?");
+
+    /// Also accepts the name of a pack's second copy.
+    static Optional<PackName> parse(String name) {
+        Matcher parts = SHAPE.matcher(name);
+        return parts.matches()
+                ? Optional.of(new PackName(parts.group(1), Integer.parseInt(parts.group(2))))
+                : Optional.empty();
+    }
+
+    static PackName of(String name) {
+        return parse(name).orElseThrow(() -> new IllegalArgumentException("invalid pack name: " + name));
+    }
+
+    @Override
+    public String toString() {
+        return series + number + ".tar.gz.age";
+    }
+}
