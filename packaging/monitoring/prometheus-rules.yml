@@ -37,6 +37,16 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.server }} does not survive the loss of its owner"}
+      - alert: PosthouseReplicaDiverged
+        expr: posthouse_replica_diverged == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "The replica of {{ $labels.server }} on {{ $labels.node }} differed from the others"}
+      - alert: PosthouseReplicaNeedsSpace
+        expr: sum without (server) (posthouse_replica_space_needed_bytes) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.node }} needs more disk space to catch up"}
       - alert: PosthouseFrequentFailovers
         expr: sum without (process) (increase(posthouse_failovers_total[1h])) > 3
         for: 5m

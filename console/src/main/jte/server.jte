@@ -1,6 +1,7 @@
 @import java.util.List
 @import java.util.Map
 @import org.posthouse.agent.StatusReport.ServerStatus
+@import org.posthouse.cluster.Disk
 @import org.posthouse.cluster.GroupState
 @import org.posthouse.cluster.ResourceState
 @param PageFrame frame
@@ -57,17 +58,24 @@
       <ul class="lines">
         @for(var replica : it.replicas())
           !{String role = Snapshot.role(it, replica.node());}
-          <li>
+          <li class="replica">
             <a href="/nodes/${replica.node()}">${replica.node()}</a>
             <div><span class="role ${role}">${role}</span> <small>${replica.note()}</small></div>
             @if(List.of("adding", "removing", "failed").contains(replica.role()))
               @template.state(replica.role())
             @endif
-            @if(replica.lag() < 0)
+            @if(replica.catchUp().filter(progress -> progress.spaceNeeded() > 0).isPresent())
+              @template.part.badge("needs " + Disk.bytes(replica.catchUp().get().spaceNeeded()) + " more", "warn")
+            @elseif(replica.divergence().filter(divergence -> !divergence.stage().equals("refilled")).isPresent())
+              @template.part.badge("differs", "bad")
+            @elseif(replica.catchUp().isPresent())
+              @template.part.badge("catching up", "plain")
+            @elseif(replica.lag() < 0)
               @template.part.badge(replica.appliedIndex() < 0 ? "no answer" : "lag not known", "warn")
             @else
               @template.part.badge(text = replica.lag() == 0 ? "up to date" : Text.count(replica.lag(), "change") + " behind", tone = replica.lag() == 0 ? "good" : "plain")
             @endif
+            @template.replicaCondition(frame, replica)
           </li>
         @endfor
       </ul>

@@ -58,7 +58,12 @@ public final class ClusterClient {
 
     /// How the cluster stands, as that node gathers it; also without a quorum.
     public StatusReport status() throws IOException {
-        byte[] answer = link.call(new Opening(StatusGatherer.KIND, new TreeMap<>()), new byte[0], STATUS_MAX);
-        return Json.read(Compressed.unpack(answer), StatusReport.class);
+        return StatusReport.parse(statusJson(STATUS_MAX));
+    }
+
+    /// The same, unparsed.
+    public byte[] statusJson(Duration deadline) throws IOException {
+        Opening request = new Opening(StatusGatherer.KIND, new TreeMap<>(Map.of(StatusGatherer.CONDITIONS_FIELD, "true")));
+        return Compressed.unpack(link.call(request, new byte[0], deadline));
     }
 }

@@ -1,5 +1,6 @@
 package org.posthouse.agent;
 
+import java.util.Set;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,9 +58,8 @@ final class ControlServices {
         services.registerVital(StatusGatherer.KIND, LinkServices::nodesAndOperators, new LinkService() {
             @Override
             public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-                return head.fields().containsKey(StatusGatherer.LOCAL_FIELD)
-                        ? Json.bytes(status.local(head.fields().containsKey(StatusGatherer.CERTIFICATE_FIELD)))
-                        : Compressed.pack(status.gather().json());
+                Set<String> fields = head.fields().keySet();
+return fields.contains(StatusGatherer.LOCAL_FIELD) ? Json.bytes(status.local(fields)) : Compressed.pack(status.gather(fields.contains(StatusGatherer.CONDITIONS_FIELD)).json());
             }
         });
     }

@@ -1,5 +1,8 @@
 package org.posthouse.agent;
 
+import java.net.SocketTimeoutException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +46,9 @@ final class StatusGatherer {
     static final String LOCAL_FIELD = "local";
     static final String CERTIFICATE_FIELD = "certificate";
 
+    /// Requests replica conditions and busy nodes. Earlier releases do not send it, and would reject those fields.
+    static final String CONDITIONS_FIELD = "conditions";
+
     private static final Logger LOG = LoggerFactory.getLogger(StatusGatherer.class);
     private static final Duration PEER_MAX = Duration.ofMillis(700);
     private static final int EVENTS_SHOWN = 50;
@@ -62,20 +68,29 @@ final class StatusGatherer {
     /// @param digests of each storage group, by index
     /// @param certificateEnds milliseconds since 1970; told to nodes that ask for it, for an earlier release
     ///     could not read it
+    /// @param conditions by storage group
     record Local(
             String node,
             long pid,
             SortedMap<String, SortedMap<Long, String>> digests,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Long> certificateEnds) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Long> certificateEnds, @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, ReplicaCondition> conditions) {
+        Local {
+            conditions = conditions == null ? new TreeMap<>() : conditions;
+        }
+
         /// By the names that operators know.
         Local named(ClusterImage image) {
-            SortedMap<String, SortedMap<Long, String>> named = new TreeMap<>();
+            return new Local(node, pid, named(image, digests), certificateEnds, named(image, conditions));
+        }
+
+        private static <T> SortedMap<String, T> named(ClusterImage image, Map<String, T> byGroup) {
+            SortedMap<String, T> named = new TreeMap<>();
             image.virtualServers().keySet().forEach(group -> {
-                if (digests.containsKey(group)) {
-                    named.put(image.names().getOrDefault(group, group), digests.get(group));
+                if (byGroup.containsKey(group)) {
+                    named.put(image.names().getOrDefault(group, group), byGroup.get(group));
                 }
             });
-            return new Local(node, pid, named, certificateEnds);
+            return named;
         }
     }
 
@@ -98,10 +113,12 @@ final class StatusGatherer {
 
     /// This node's own part.
     ///
-    /// @param certificate whether to tell when its certificate ends
-    Local local(boolean certificate) {
+    /// @param fields of the request, which select the optional parts
+    Local local(Set<String> fields) {
+        SortedMap<String, ReplicaCondition> conditions = new TreeMap<>();
         SortedMap<String, SortedMap<Long, String>> digests = new TreeMap<>();
         for (HostedServer server : servers.all()) {
+if (fields.contains(CONDITIONS_FIELD)) {conditions.put(server.name(), server.condition());}
             server.group().ifPresent(group -> {
                 SortedMap<Long, String> byIndex = new TreeMap<>();
                 for (Digest digest : group.digests()) {
@@ -114,22 +131,28 @@ final class StatusGatherer {
                 self,
                 ProcessHandle.current().pid(),
                 digests,
-                Optional.of(links.certificate()).filter(_ -> certificate).map(own -> own.expires()
-                        .toEpochMilli()));
+                Optional.of(links.certificate()).filter(_ -> fields.contains(CERTIFICATE_FIELD)).map(own -> own.expires()
+                        .toEpochMilli()), conditions);
     }
 
     /// The whole report; takes 700 ms at most when nodes do not answer.
     StatusReport gather() {
+return gather(true);
+    }
+
+    /// @param conditions see [#CONDITIONS_FIELD]
+    StatusReport gather(boolean conditions) {
         ClusterImage groups = cluster.image();
         ClusterImage recorded = groups.named();
         Facts facts = groups.named(heartbeats.facts());
         // Without a quorum nothing is recorded; what this node hears itself is shown all the same.
         ClusterImage image = Coordinator.seen(recorded, facts, System.currentTimeMillis());
         Map<String, Local> answers = new TreeMap<>();
-        ask(image).forEach((node, answer) -> answers.put(node, answer.named(groups)));
+        Set<String> late = ConcurrentHashMap.newKeySet();
+ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.named(groups)));
         List<StatusReport.NodeStatus> nodes = new ArrayList<>();
         for (Node node : image.nodes().values()) {
-            nodes.add(nodeStatus(image, facts, node, Optional.ofNullable(answers.get(node.name()))));
+            nodes.add(nodeStatus(image, facts, node, Optional.ofNullable(answers.get(node.name())), conditions && late.contains(node.name())));
         }
         List<StatusReport.ServerStatus> servers = new ArrayList<>();
         for (VirtualServer server : image.virtualServers().values()) {
@@ -174,21 +197,26 @@ final class StatusGatherer {
                 .toList();
     }
 
-    private Map<String, Local> ask(ClusterImage image) {
+    /// @param late receives the nodes that are connected but do not answer in time
+    private Map<String, Local> ask(ClusterImage image, boolean conditions, Set<String> late) {
+        TreeMap<String, String> fields = new TreeMap<>(Map.of(LOCAL_FIELD, "true", CERTIFICATE_FIELD, "true"));
+        if (conditions) {
+            fields.put(CONDITIONS_FIELD, "true");
+        }
+        Opening request = new Opening(KIND, fields);
         Map<String, Local> answers = new ConcurrentSkipListMap<>();
         List<Thread> asking = new ArrayList<>();
         for (String node : image.nodes().keySet()) {
-            if (node.equals(self)) {
-                answers.put(node, local(true));
-            } else {
-                links.link("node:" + node)
-                        .ifPresent(link -> asking.add(
-                                Thread.ofVirtual().name("status-of-" + node).start(() -> askOne(link, node, answers))));
-            }
+            // Platform threads, because virtual ones would queue behind the mail.
+            links.link("node:" + node).ifPresent(link -> asking.add(
+                    Thread.ofPlatform().daemon().name("status-of-" + node).start(() -> askOne(link, node, request, answers, late))));
+        }
+        if (image.nodes().containsKey(self)) {
+            answers.put(self, local(fields.keySet()));
         }
         try {
             for (Thread thread : asking) {
-                thread.join(PEER_MAX);
+                thread.join(PEER_MAX.multipliedBy(2)); // its call times out first
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -196,12 +224,11 @@ final class StatusGatherer {
         return answers;
     }
 
-    private static void askOne(Link link, String node, Map<String, Local> answers) {
+    private static void askOne(Link link, String node, Opening request, Map<String, Local> answers, Set<String> late) {
         try {
-            TreeMap<String, String> fields = new TreeMap<>();
-            fields.put(LOCAL_FIELD, "true");
-            fields.put(CERTIFICATE_FIELD, "true");
-            answers.put(node, Json.read(link.call(new Opening(KIND, fields), new byte[0], PEER_MAX), Local.class));
+            answers.put(node, Json.read(link.call(request, new byte[0], PEER_MAX), Local.class));
+        } catch (SocketTimeoutException _) {
+            late.add(node);
         } catch (IOException e) {
             LOG.debug("{} did not tell its status: {}", node, e.getMessage());
         }
@@ -214,7 +241,7 @@ final class StatusGatherer {
     }
 
     private static StatusReport.NodeStatus nodeStatus(
-            ClusterImage image, Facts facts, Node node, Optional<Local> answer) {
+            ClusterImage image, Facts facts, Node node, Optional<Local> answer, boolean late) {
         boolean votes = image.clusterGroup().of(node).map(Replica::votes).orElse(false);
         return new StatusReport.NodeStatus(
                 node.name(),
@@ -228,7 +255,7 @@ final class StatusGatherer {
                 node.witness(),
                 node.since(),
                 answer.flatMap(Local::certificateEnds).orElse(0L),
-                diskStatus(facts, node));
+                diskStatus(facts, node), late && node.up());
     }
 
     private static Optional<StatusReport.DiskStatus> diskStatus(Facts facts, Node node) {
@@ -301,6 +328,7 @@ final class StatusGatherer {
                     .filter(found -> found.incarnation() == replica.incarnation());
             long applied = membership.map(Facts.Membership::applied).orElse(-1L);
             Optional<String> digest = common.flatMap(index -> digest(server, answers, replica.node(), index));
+Optional<ReplicaCondition> condition = Optional.ofNullable(answers.get(replica.node())).map(answer -> answer.conditions().get(server.name()));
             replicas.add(new ReplicaStatus(
                     replica.node(),
                     replica.incarnation(),
@@ -314,7 +342,8 @@ final class StatusGatherer {
                                     .map(log -> log.applied() - log.snapshot())
                                     .orElse(-1L)
                             : -1,
-                    note(image, facts, server, replica)));
+                    note(image, facts, server, replica), condition.flatMap(ReplicaCondition::catchUp).map(StatusReport.CatchUpStatus::of),
+condition.flatMap(ReplicaCondition::scrub), condition.flatMap(ReplicaCondition::divergence).map(StatusReport.DivergenceStatus::of)));
         }
         return replicas;
     }

@@ -1,5 +1,10 @@
 package org.posthouse.agent;
 
+import org.posthouse.mailstore.ScrubStatus;
+import org.posthouse.replication.CatchUp;
+import org.posthouse.cluster.Disk;
+import java.util.Locale;
+import java.io.IOException;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +118,7 @@ public record StatusReport(
     /// @param since milliseconds since 1970 when it came into that state
     /// @param certificateEnds milliseconds since 1970; 0 while it does not answer
     /// @param disk how its disk is; empty while the node is silent, unless it had trouble
+    /// @param busy whether it is up and connected, but did not answer in time
     public record NodeStatus(
             String name,
             NodeState state,
@@ -125,7 +131,7 @@ public record StatusReport(
             boolean witness,
             long since,
             long certificateEnds,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskStatus> disk) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskStatus> disk, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean busy) {}
 
     /// @param trouble `full`, `read-only`, `failing`, `slow`; `""` if nothing is wrong
     /// @param since milliseconds since 1970 when that was noticed; 0 for nothing
@@ -170,6 +176,7 @@ public record StatusReport(
     ///     if there is none
     /// @param keptEntries of a witness: entries in its log, mail among them; -1 if not known, or for others
     /// @param note `""`, or what is to be known besides
+    /// @param catchUp empty unless it is catching up; this and the next two are also empty if its node does not answer
     public record ReplicaStatus(
             String node,
             int incarnation,
@@ -179,7 +186,47 @@ public record StatusReport(
             String digest,
             long digestIndex,
             long keptEntries,
-            String note) {}
+String note, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<CatchUpStatus> catchUp, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ScrubStatus> scrub, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DivergenceStatus> divergence) {}
+
+    /// A [CatchUp] with its expected time.
+    ///
+    /// @param secondsLeft at the current rate; -1 if unknown
+    public record CatchUpStatus(long bytesLeft, long bytesPerSecond, long bytesReceived, long spaceNeeded, long secondsLeft) {
+        static CatchUpStatus of(CatchUp progress) {
+            boolean known = progress.bytesLeft() > 0 && progress.bytesPerSecond() > 0 && progress.spaceNeeded() == 0;
+            return new CatchUpStatus(progress.bytesLeft(), progress.bytesPerSecond(), progress.bytesReceived(), progress.spaceNeeded(),
+                    known ? Math.ceilDiv(progress.bytesLeft(), progress.bytesPerSecond()) : -1);
+        }
+
+        /// For example `3.0 GB left at 40 MB/s, about 2 min`.
+        public String text() {
+            String amount = bytesLeft > 0 ? Disk.bytes(bytesLeft) + " left" : Disk.bytes(bytesReceived) + " received";
+            if (spaceNeeded > 0) {
+                return amount + ", waiting for disk space";
+            }
+            return amount + (bytesPerSecond > 0 ? " at " + Disk.bytes(bytesPerSecond) + "/s" : "")
+                    + (secondsLeft < 0 ? "" : ", about " + timeLeft());
+        }
+
+        private String timeLeft() {
+            long minutes = Math.ceilDiv(secondsLeft, 60);
+            return secondsLeft < 60 ? secondsLeft + " s" : (minutes < 60 ? "" : minutes / 60 + " h ") + minutes % 60 + " min";
+        }
+    }
+
+    /// A [ReplicaCondition.Divergence].
+    ///
+    /// @param stage `undecided`, `refilling` or `refilled`
+    public record DivergenceStatus(String stage, String setAside) {
+        static DivergenceStatus of(ReplicaCondition.Divergence divergence) {
+            return new DivergenceStatus(divergence.stage().name().toLowerCase(Locale.ROOT), divergence.setAside());
+        }
+    }
+
+    /// Parses what [#json] wrote.
+    public static StatusReport parse(byte[] json) throws IOException {
+        return Json.read(json, StatusReport.class);
+    }
 
     /// The report as JSON.
     public byte[] json() {

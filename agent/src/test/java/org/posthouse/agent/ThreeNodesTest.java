@@ -2,6 +2,10 @@ package org.posthouse.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.posthouse.link.Opening;
+import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
+import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +55,20 @@ class ThreeNodesTest {
         cluster.awaitWhole("vs1", "vs2");
         assertThat(cluster.messages("vs1")).isEqualTo(1);
         assertThat(cluster.messages("vs2")).isEqualTo(1);
+    }
+
+    @Test
+    void replicaConditionsAreSentOnlyOnRequest() throws Exception {
+        Link link = cluster.operator("n1");
+        cluster.await("the conditions of all replicas", () -> new ClusterClient(link).status().virtualServers().stream()
+                .flatMap(server -> server.replicas().stream()).filter(replica -> replica.scrub().isPresent()).count() == 6);
+
+        // The requests of earlier releases, which reject unknown fields.
+        byte[] whole = link.call(new Opening("status", new TreeMap<>()), new byte[0], TestCluster.PATIENCE);
+        byte[] local = link.call(new Opening("status", new TreeMap<>(Map.of("local", "true", "certificate", "true"))), new byte[0], TestCluster.PATIENCE);
+        assertThat(Compressed.unpack(whole)).asString(StandardCharsets.UTF_8).doesNotContain("catchUp", "scrub", "divergence", "busy");
+        assertThat(local).asString(StandardCharsets.UTF_8).doesNotContain("conditions");
+        assertThat(Json.read(local, StatusGatherer.Local.class).conditions()).isEmpty();
     }
 
     @Test

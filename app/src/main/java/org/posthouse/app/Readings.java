@@ -66,7 +66,7 @@ final class Readings {
     /// Has a front end answer with its reading.
     static void offer(String frontEnd, LinkServices services) {
         long started = System.currentTimeMillis();
-        services.register(
+        services.registerVital(
                 Reading.KIND,
                 LinkServices::nodes,
                 Reading.service(() ->

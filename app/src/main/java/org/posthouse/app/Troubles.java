@@ -41,6 +41,7 @@ public final class Troubles {
         Troubles troubles = new Troubles(status, now);
         troubles.majority();
         troubles.virtualServers();
+troubles.all.addAll(ReplicaTroubles.of(status));
         troubles.engines();
         troubles.addresses();
         troubles.disks();
@@ -146,18 +147,6 @@ public final class Troubles {
                         server.path("since").asLong(),
                         means(state),
                         remedy(name, state, reason)));
-            }
-            for (JsonNode replica : server.path("replicas")) {
-                if (text(replica, "role").equals("failed")) {
-                    all.add(new Trouble(
-                            "replica:" + name + "/" + text(replica, "node"),
-                            WARNING,
-                            "The replica of " + name + " on " + text(replica, "node") + " is out of service",
-                            0,
-                            "Users notice nothing. The next loss may stop " + name + ".",
-                            "It is made anew by itself. If it is not within minutes: the log of "
-                                    + text(replica, "node") + ", and its disk."));
-                }
             }
         }
     }
@@ -268,12 +257,12 @@ public final class Troubles {
 
     private void nodes() {
         List<String> unsafe = new ArrayList<>();
-        SortedMap<String, String> reasons = new TreeMap<>();
+        List<Trouble> noFailover = new ArrayList<>();
         for (JsonNode server : status.path("virtualServers")) {
             if (text(server, "state").equals("online")
                     && !server.path("survivesOwnerLoss").asBoolean()) {
                 unsafe.add(text(server, "name"));
-                reasons.put(text(server, "name"), text(server, "reason"));
+                if (!ReplicaTroubles.waitsForSpace(server)) {noFailover.add(noFailover(server));}
             }
         }
         String next = unsafe.isEmpty()
@@ -302,15 +291,19 @@ public final class Troubles {
             }
         }
         if (down().isEmpty() && status.path("nodes").size() > 1) {
-            reasons.forEach((name, reason) -> all.add(new Trouble(
-                    "no-failover:" + name,
-                    WARNING,
-                    name + " does not survive the loss of its owner" + (reason.isEmpty() ? "" : ": " + reason),
-                    0,
-                    "Users notice nothing yet.",
-                    "After a change it takes some seconds. If it stays so, there is too little room: add a node, or"
-                            + " 'posthouse group prop " + name + "'.")));
+            all.addAll(noFailover);
         }
+    }
+
+    private static Trouble noFailover(JsonNode server) {
+        String name = text(server, "name");
+        String reason = text(server, "reason");
+        List<String> progress = ReplicaTroubles.progress(server);
+        return new Trouble("no-failover:" + name, WARNING,
+                name + " does not survive the loss of its owner" + (reason.isEmpty() ? "" : ": " + reason), 0,
+                "Users notice nothing yet.",
+                progress.isEmpty() ? "After a change it takes some seconds. If it stays so, there is too little room: add a node, or"
+                        + " 'posthouse group prop " + name + "'." : "Wait. " + String.join("; ", progress) + ".");
     }
 
     private void frontEnds() {

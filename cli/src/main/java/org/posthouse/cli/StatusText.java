@@ -1,5 +1,7 @@
 package org.posthouse.cli;
 
+import org.posthouse.app.ReplicaTroubles;
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,7 @@ final class StatusText {
         if (!certificates.ports().isEmpty()) {
             text.append('\n').append(certificates.table());
         }
+text.append(scrub(status));
         text.append(backup(Activity.in(status).backup()));
         return text.append(validation(cluster.path("validation"))).toString();
     }
@@ -141,6 +144,7 @@ final class StatusText {
                 row.add(2, node.path("pid").asText("-"));
             }
             table.row(row.toArray(String[]::new));
+if (node.path("busy").asBoolean()) {table.note(node.path("name").asText() + " is busy: it is running, but slow to answer");}
         }
         return table.within(COLUMNS);
     }
@@ -160,6 +164,7 @@ final class StatusText {
                     heir.isEmpty() ? "none" : heir,
                     server.path("survivesOwnerLoss").asBoolean() ? "yes" : "no",
                     server.has("shared") ? shared(server.path("shared")) : String.join(", ", replicas));
+ReplicaTroubles.progress(server).forEach(table::note);
             for (JsonNode replica : server.path("replicas")) {
                 String note = replica.path("note").asText("");
                 if (!note.isEmpty()) {
@@ -181,6 +186,7 @@ final class StatusText {
         if (!List.of("leader", "voter", "witness").contains(role)) {
             more.add(role);
         }
+if (List.of("undecided", "refilling").contains(replica.at("/divergence/stage").asText())) {more.add("differs");}
         if (lag > 0) {
             more.add(lag + " behind");
         }
@@ -225,6 +231,26 @@ final class StatusText {
             }
         }
         return table.within(COLUMNS);
+    }
+
+    /// For each virtual server, the replica whose last full pass is the oldest.
+    private static String scrub(JsonNode status) {
+        List<String> servers = new ArrayList<>();
+        for (JsonNode server : status.path("virtualServers")) {
+            server.path("replicas").findValues("scrub").stream()
+                    .min(Comparator.comparingLong(StatusText::lastPass).thenComparingLong(StatusText::percent))
+                    .map(scrub -> lastPass(scrub) > 0 ? Reports.shown(lastPass(scrub)) : "none yet (" + percent(scrub) + "% done)")
+                    .ifPresent(last -> servers.add(server.path("name").asText() + " " + last));
+        }
+        return servers.isEmpty() ? "" : "\n" + wrapped("", "  ", "Last full scrub: " + String.join(", ", servers) + ".");
+    }
+
+    private static long lastPass(JsonNode scrub) {
+        return scrub.path("lastPassMillis").asLong();
+    }
+
+    private static long percent(JsonNode scrub) {
+        return 100 * scrub.path("doneBytes").asLong() / Math.max(1, scrub.path("totalBytes").asLong());
     }
 
     private static String backup(BackupStatus backup) {

@@ -3,6 +3,8 @@ package org.posthouse.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.console.FakeOperations.HOSTILE;
 
+import org.posthouse.agent.StatusReport.DivergenceStatus;
+import org.posthouse.agent.StatusReport.CatchUpStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -173,6 +175,14 @@ class ConsoleTest {
                 .containsExactly("list add {list=\"all\", member=[\"ann\",\"bob\"], password=\" p \"}");
         String notice = done.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
         assertThat(send(request("/people").header("Cookie", notice)).body()).contains("Added ", ESCAPED);
+    }
+
+    @Test
+    void replicasShowTheirCondition() throws Exception {
+        cluster.catchUps.put("n2", new CatchUpStatus(3_000_000_000L, 40_000_000, 1_000_000_000, 0, 75));
+        cluster.catchUps.put("n4", new CatchUpStatus(9_000_000_000L, 0, 0, 2_000_000_000, -1));
+        cluster.divergences.put("n2", new DivergenceStatus("refilling", "/var/lib/posthouse/node/diverged/vs1"));
+        assertThat(page("/servers/vs1")).contains("3.0 GB left at 40 MB/s, about 2 min", "needs 2.0 GB more", "differs", "diverged/vs1", "pass at 25%");
     }
 
     @Test

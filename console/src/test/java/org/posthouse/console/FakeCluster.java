@@ -2,6 +2,8 @@ package org.posthouse.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.posthouse.mailstore.ScrubStatus;
+import java.util.concurrent.ConcurrentHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -38,6 +40,9 @@ import org.posthouse.link.Link;
 /// An image changed by the coordinator's own rules, and the status that goes with it. Nothing runs.
 final class FakeCluster implements ClusterView {
     static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
+
+final Map<String, StatusReport.CatchUpStatus> catchUps = new ConcurrentHashMap<>();
+final Map<String, StatusReport.DivergenceStatus> divergences = new ConcurrentHashMap<>();
 
     private volatile ClusterImage image;
 
@@ -114,13 +119,14 @@ final class FakeCluster implements ClusterView {
                 false,
                 node.since(),
                 0,
-                Optional.of(disk));
+                Optional.of(disk), false);
     }
 
     private ServerStatus status(VirtualServer server) {
         String owner = server.permission().owner();
         List<ReplicaStatus> replicas = server.replicas().replicas().stream()
-                .map(replica -> new ReplicaStatus(replica.node(), 1, "voter", 1, 0, "", 0, -1, ""))
+                .map(replica -> new ReplicaStatus(replica.node(), 1, "voter", 1, 0, "", 0, -1, "", Optional.ofNullable(catchUps.get(replica.node())),
+Optional.of(new ScrubStatus(1_790_000_000_000L, 30, 120)), Optional.ofNullable(divergences.get(replica.node()))))
                 .toList();
         boolean survives = replicas.size() == 3 && replicas.stream().allMatch(replica -> up(replica.node()));
         return new ServerStatus(

@@ -60,7 +60,8 @@ public record Reading(
     public static List<Reading> gather(List<Link> processes, Duration deadline) {
         Opening head = new Opening(KIND, new TreeMap<>());
         List<Future<Reading>> answers = new ArrayList<>();
-        try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
+        // Platform threads, because virtual ones would queue behind the mail.
+try (var tasks = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name("reading").factory())) {
             processes.forEach(link -> answers.add(
                     tasks.submit(() -> MonitoringJson.read(link.call(head, new byte[0], deadline), Reading.class))));
         }
