@@ -1,5 +1,10 @@
 package org.posthouse.cli;
 
+import org.posthouse.link.RemoteException;
+import org.posthouse.app.Reports;
+import java.net.SocketTimeoutException;
+import java.util.Collection;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -48,9 +53,10 @@ import org.slf4j.LoggerFactory;
 /// folders.
 final class ClusterControl implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterControl.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final Duration LINK_WITHIN = Duration.ofSeconds(8);
+private static final Duration BUSY_WITHIN = Duration.ofSeconds(30);
+private static final Duration ALL_REPORTS_WITHIN = Duration.ofSeconds(3);
     private static final Duration MAJORITY_WITHIN = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 250;
     private static final long LINK_POLL_MILLIS = 10;
@@ -63,6 +69,7 @@ final class ClusterControl implements AutoCloseable {
     private final Optional<GuardedCall> guarded = GuardedCall.current();
     private final Optional<CommandAudit> audit = CommandAudit.current();
     private boolean majorityAwaited;
+private volatile Set<String> late = Set.of(); // at the last status; these are asked last
 
     /// What is asked of a node.
     private interface Question<T> {
@@ -119,12 +126,15 @@ final class ClusterControl implements AutoCloseable {
     /// @throws IOException if no node answers
     JsonNode status() throws IOException {
         folder.requireReachable();
-        ObjectNode status = (ObjectNode) JSON.readTree(newest().json());
         if (inside.isPresent()) {
-            return status;
+            return Reports.JSON.readTree(reported());
         }
+        ObjectNode status = poll();
         for (JsonNode node : status.path("nodes")) {
             addProcess((ObjectNode) node);
+            if (node.path("state").asText().equals("up") && late.contains("node:" + node.path("name").asText())) {
+                ((ObjectNode) node).put("busy", true);
+            }
         }
         status.putObject("operator")
                 .put("name", "operator/ here")
@@ -137,7 +147,7 @@ final class ClusterControl implements AutoCloseable {
             addProcess(frontEnd);
             frontEnd.put("state", frontEnd.has("pid") ? "up" : "down").put("address", each.address());
             frontEnd.put("heard", heard); // by the nodes: one that was just started may not be yet
-            frontEnd.withObjectProperty("ports").setAll(JSON.<ObjectNode>valueToTree(each.ports()));
+            frontEnd.withObjectProperty("ports").setAll(Reports.JSON.<ObjectNode>valueToTree(each.ports()));
         }
         return status;
     }
@@ -157,22 +167,33 @@ final class ClusterControl implements AutoCloseable {
         if (inside.isPresent()) {
             return inside.get().report();
         }
-        String first = anyNode().peer();
-        awaitMajority();
-        List<Future<StatusReport>> reports = new ArrayList<>();
-        try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Link node : links.standing()) {
-                reports.add(tasks.submit(() -> new ClusterClient(node).status()));
+        return StatusReport.parse(Reports.JSON.writeValueAsBytes(poll()));
+    }
+
+    private ObjectNode poll() throws IOException {
+        long until = System.nanoTime() + BUSY_WITHIN.toNanos();
+        while (true) {
+            String first = anyNode().peer();
+            awaitMajority();
+            List<Link> asked = links.standing();
+            StatusPoll poll = StatusPoll.of(asked, ALL_REPORTS_WITHIN, DEADLINE);
+            late = poll.late();
+            if (poll.newest().isPresent()) {
+                return poll.newest().get();
+            }
+            if (!late.isEmpty()) {
+                throw busy(late, null);
+            }
+            // A node that stalls loses its link, so that case is retried.
+            if (asked.stream().anyMatch(Link::up) || System.nanoTime() - until > 0) {
+                throw new NoAnswerException(first + " can be reached, but no node tells the status in time", null);
             }
         }
-        return reports.stream()
-                .filter(report -> report.state() == Future.State.SUCCESS)
-                .map(Future::resultNow)
-                .filter(report ->
-                        !report.nodes().isEmpty()) // One with a new disk knows of nothing, so of nothing wrong.
-                .max(Comparator.comparingLong(report -> report.cluster().imageVersion()))
-                .orElseThrow(() ->
-                        new NoAnswerException(first + " can be reached, but no node tells the status in time", null));
+    }
+
+    private static NoAnswerException busy(Collection<String> peers, IOException cause) {
+        return new NoAnswerException(String.join(", ", peers).replace("node:", "") + (peers.size() == 1 ? " is" : " are")
+                + " busy or suspended: connected, but no answer in time. Check the load and try again", cause);
     }
 
     /// The first link to stand may be that to a node which is behind; of a majority one has the newest image.
@@ -325,6 +346,7 @@ final class ClusterControl implements AutoCloseable {
         try {
             return audited(links.await("node:" + node, inside.isPresent() ? Duration.ZERO : LINK_WITHIN));
         } catch (IOException e) {
+if (links.accepting().contains("node:" + node)) {throw busy(List.of(node), e);}
             throw new IOException("there is no link to it from here; " + folder.whereLogsAre(), e);
         }
     }
@@ -379,8 +401,18 @@ final class ClusterControl implements AutoCloseable {
         return image;
     }
 
+    /// The question must be safe to repeat: a node that stalls loses its link, and is then asked once more.
     private <T> T ask(Question<T> question) throws IOException {
-        return firstAnswer(node -> question.put(new ClusterClient(node)));
+        Call<T> call = node -> question.put(new ClusterClient(node));
+        Link first = anyNode();
+        try {
+            return firstAnswer(call);
+        } catch (NoAnswerException e) {
+            if (first.up() || e.getCause() instanceof RemoteException) {
+                throw e;
+            }
+            return firstAnswer(call);
+        }
     }
 
     private Link audited(Link node) {
@@ -394,15 +426,17 @@ final class ClusterControl implements AutoCloseable {
     <T> List<T> callAll(Call<T> call) throws IOException {
         IOException last = new NoAnswerException(anyNode().peer() + " does not answer", null);
         List<T> answers = new ArrayList<>();
+List<String> timedOut = new ArrayList<>();
         for (Link node : links.standing()) {
             try {
                 answers.add(call.make(audited(node)));
+} catch (SocketTimeoutException e) {timedOut.add(node.peer()); last = e;
             } catch (IOException e) {
                 last = e;
             }
         }
         if (answers.isEmpty()) {
-            throw last;
+throw last instanceof SocketTimeoutException ? busy(timedOut, last) : last;
         }
         return answers;
     }
@@ -419,29 +453,35 @@ final class ClusterControl implements AutoCloseable {
         links.standing().stream()
                 .filter(link -> !link.peer().equals(first.peer()))
                 .forEach(nodes::add);
+Set<String> slow = late;
+nodes.sort(Comparator.comparing(node -> slow.contains(node.peer())));
+List<String> timedOut = new ArrayList<>();
         for (Link node : nodes) {
             try {
                 return call.make(node);
+} catch (SocketTimeoutException e) {timedOut.add(node.peer()); last = e;
             } catch (IOException e) {
                 last = e;
             }
         }
+if (last instanceof SocketTimeoutException) {throw busy(timedOut, last);}
         throw new NoAnswerException("no node answers; the last one said: " + last.getMessage(), last);
     }
 
     /// The link to a node, the first that stands.
     private Link anyNode() throws IOException {
-        return anyNode(LINK_WITHIN);
+        return anyNode(LINK_WITHIN, BUSY_WITHIN);
     }
 
-    Link anyNode(Duration within) throws IOException {
+    /// @param busyWithin replaces `within` while a node has accepted the connection
+    Link anyNode(Duration within, Duration busyWithin) throws IOException {
         Optional<Link> self = inside.flatMap(node -> links.link("node:" + node.node()));
         if (self.isPresent()) {
             return self.get();
         }
-        long until = System.nanoTime() + within.toNanos();
-        int nodes = folder.nodes().size();
-        while (System.nanoTime() - until < 0) {
+        long start = System.nanoTime();
+int nodes = folder.nodes().size();
+while (System.nanoTime() - start < (links.accepting().isEmpty() ? within : busyWithin).toNanos()) {
             List<Link> standing = links.standing();
             if (!standing.isEmpty()) {
                 return standing.getFirst();
@@ -455,6 +495,8 @@ final class ClusterControl implements AutoCloseable {
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
+List<String> accepting = links.accepting();
+if (!accepting.isEmpty()) {throw busy(accepting, null);}
         throw new NoAnswerException(
                 "no node of the cluster in " + folder.dir() + " can be reached at "
                         + folder.nodes().values() + "; " + folder.whereLogsAre(),

@@ -35,7 +35,7 @@ final class CommandAudit {
     private Map<String, String> localChange = Map.of();
 
     private CommandAudit(ParseResult parsed) {
-        String name = parsed.commandSpec().qualifiedName().replaceFirst("^\\S+ ?", "");
+        String name = OperationTable.name(parsed);
         Optional<OperationTable.Row> row = OperationTable.find(name);
         List<AuditEntry.Argument> arguments = new ArrayList<>();
         for (ArgSpec given : new LinkedHashSet<>(parsed.matchedArgs())) {
@@ -103,7 +103,7 @@ final class CommandAudit {
         if (actedOn.isPresent()) {
             try (ClusterControl control = ClusterControl.open(actedOn.get())) {
                 actedOn.get().requireReachable();
-                report(control.anyNode(DEADLINE), action.ended(outcome, reason));
+                report(control.anyNode(DEADLINE, DEADLINE), action.ended(outcome, reason));
             } catch (IOException e) {
                 LOG.debug("No node can record the end of this command: {}", e.getMessage());
             }

@@ -1,5 +1,8 @@
 package org.posthouse.cli;
 
+import java.security.spec.ECGenParameterSpec;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -91,6 +94,7 @@ public final class Main implements Runnable {
 
     /// Runs one command and ends the process with its status.
     public static void main(String[] arguments) {
+Thread.ofPlatform().daemon().name("prepare-tls").start(Main::prepareTls);
         JavaLogging.join();
         // Without a command there is nothing to do but to say which there are.
         String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
@@ -103,17 +107,29 @@ public final class Main implements Runnable {
         for (ParseResult parsed = line.getParseResult(); parsed != null; parsed = parsed.subcommand()) {
             for (CommandSpec mixin : parsed.commandSpec().mixins().values()) {
                 if (mixin.userObject() instanceof DirOption dir && Machine.holdsOne(dir.path())) {
-                    FolderOwner.handOver(dir.path());
+                    FolderOwner.handOverAfter(OperationTable.name(parsed), dir.path());
                 }
             }
         }
         System.exit(status);
     }
 
+    /// The JDK computes a table for P-256 at its first use, which is most of a command's first handshake.
+    private static void prepareTls() {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            var _ = generator.generateKeyPair();
+        } catch (GeneralSecurityException _) {
+            // The handshake reports it.
+        }
+    }
+
     /// Only the named command, if there is one: reading the options of all takes longer than most of them run.
     public static CommandLine commandLineFor(String name) {
         List<Class<?>> named = COMMANDS.stream()
                 .filter(command -> command.getAnnotation(Command.class).name().equals(name))
+.limit(1)
                 .toList();
         return named.isEmpty() ? commandLine() : commandLine(named);
     }

@@ -16,9 +16,8 @@ import org.posthouse.monitoring.Activity;
 
 /// Asks a node what [NodeMonitoring] and [CertificateReport] know.
 final class MonitoringClient {
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
+    private static final Duration DEADLINE = Duration.ofSeconds(5);
     private static final Duration TEST_DEADLINE = Duration.ofMinutes(3);
-    private static final Duration CERTIFICATES_DEADLINE = Duration.ofSeconds(2);
 
     private MonitoringClient() {}
 
@@ -52,16 +51,17 @@ final class MonitoringClient {
 
     /// The certificates, as a node sees them.
     static CertificateReport certificates(ClusterControl control) throws IOException {
-        return Reports.JSON.readValue(
-                control.<byte[]>call(node -> node.call(
-                        new Opening(CertificateReport.KIND, new TreeMap<>()), new byte[0], CERTIFICATES_DEADLINE)),
-                CertificateReport.class);
+        return Reports.JSON.readValue(certificatesJson(control), CertificateReport.class);
+    }
+
+    private static byte[] certificatesJson(ClusterControl control) throws IOException {
+        return control.call(node -> node.call(new Opening(CertificateReport.KIND, new TreeMap<>()), new byte[0], DEADLINE));
     }
 
     /// They are left out if the nodes are of a release without this report.
     private static void addCertificates(ObjectNode status, ClusterControl control) {
         try {
-            status.set(CertificateReport.KIND, Reports.JSON.valueToTree(certificates(control)));
+            status.set(CertificateReport.KIND, Reports.JSON.readTree(certificatesJson(control)));
         } catch (IOException _) {
             status.putNull(CertificateReport.KIND);
         }

@@ -1,5 +1,7 @@
 package org.posthouse.cli;
 
+import picocli.CommandLine.ParseResult;
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -43,22 +45,29 @@ final class OperationTable {
         }
     }
 
+    /// The words of the command that was given: `user add`.
+    static String name(ParseResult parsed) {
+        return parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName().replaceFirst("^\\S+ ?", "");
+    }
+
     /// @param command its words: `user add`
     static Optional<Row> find(String command) {
         return ROWS.stream().filter(row -> row.command.equals(command)).findFirst();
     }
 
     private static List<Row> read() {
+Pattern columns = Pattern.compile(" {2,}");
+Pattern words = Pattern.compile(" +");
         try (InputStream in = OperationTable.class.getResourceAsStream("operations.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(" {2,}", 4))
+                    .map(line -> columns.split(line, 4))
                     .map(cells -> new Row(
                             cells[0],
                             Mode.valueOf(cells[1].toUpperCase(Locale.ROOT)),
                             Permission.valueOf(cells[2]),
-                            cells.length > 3 ? List.of(cells[3].split(" +")) : List.of()))
+                            cells.length > 3 ? List.of(words.split(cells[3])) : List.of()))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

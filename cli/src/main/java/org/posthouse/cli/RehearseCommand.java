@@ -1,5 +1,6 @@
 package org.posthouse.cli;
 
+import org.posthouse.app.DetachedProcesses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -83,7 +84,13 @@ final class RehearseCommand implements Callable<Integer> {
                     }
                 }
             }
+            status(folder);
         }
+    }
+
+    private static void status(ClusterFolder folder) throws IOException {
+        DetachedProcesses.note(folder.process("n1"), ProcessHandle.current()); // so that the sample counts as running
+        Main.commandLineFor("status").execute("status", "--dir", folder.dir().toString());
     }
 
     /// To the heir, as soon as there is one.

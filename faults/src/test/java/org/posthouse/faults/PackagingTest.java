@@ -1,5 +1,6 @@
 package org.posthouse.faults;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -59,6 +60,15 @@ class PackagingTest {
                     .doesNotContain("TieredStopAtLevel")
                     .contains("-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
         }
+    }
+
+    @Test
+    void shortCommandsGoBeforeTheNodesUnlessAPriorityWasChosen() throws Exception {
+        assumeTrue(sh("nice -n -15 nice").equals("-15"), "needs nice 0 and the right to raise it");
+        sh("cd bundle/runtime/bin; rm java; printf '#!/bin/sh\\nnice; cat; exit 3' >java; chmod +x java");
+        assertThat(sh("echo input | bundle/posthouse status || echo $?")).isEqualTo("-15\ninput\n3");
+        assertThat(sh("! nice -n 2 bundle/posthouse status </dev/null")).isEqualTo("2");
+        assertThat(sh("! bundle/posthouse up </dev/null")).isEqualTo("0");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.posthouse.link;
 
+import java.util.Set;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -33,6 +34,7 @@ public final class Links implements AutoCloseable {
     private final Map<String, LinkConnection> standing = new ConcurrentHashMap<>();
     private final Map<String, String> refusals = new ConcurrentHashMap<>(); // by peer
     private final BulkStreams bulk;
+private final Set<String> accepting = ConcurrentHashMap.newKeySet();
     private final LinkClock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -102,6 +104,11 @@ public final class Links implements AutoCloseable {
                 .<Link>map(Map.Entry::getValue)
                 .filter(Link::up)
                 .toList();
+    }
+
+    /// The peers that accepted the last connection and did not turn it away, sorted. One without a link is busy.
+    public List<String> accepting() {
+        return accepting.stream().sorted().toList();
     }
 
     /// What peers have said that refuse the certificate of this process.
@@ -232,6 +239,7 @@ public final class Links implements AutoCloseable {
 
         void stop(String reason) {
             stopped.countDown();
+accepting.remove(peer);
             LinkConnection link = current;
             if (link != null) {
                 Thread.ofVirtual().name("link-" + peer + "-close").start(() -> link.close(reason));
@@ -270,7 +278,7 @@ public final class Links implements AutoCloseable {
                     boolean lasted = System.nanoTime() - attempted > LONGEST_RETRY.toNanos();
                     if (lasted && lastFailure.isEmpty()) {
                         pause = FIRST_RETRY;
-                    }
+                    } else if (!lasted && !lastFailure.isEmpty()) {accepting.remove(peer);}
                     if (stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                         return;
                     }
@@ -289,9 +297,11 @@ public final class Links implements AutoCloseable {
             try {
                 socket.connect(to, (int) settings.connectTimeout().toMillis());
             } catch (IOException e) {
+accepting.remove(peer);
                 socket.close();
                 throw e;
             }
+accepting.add(peer);
             return LinkConnection.connect(socket, to, peer, identity, settings, services);
         }
 
