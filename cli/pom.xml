@@ -43,6 +43,21 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
+                <!-- The AOT cache leaves out signed classes, so every start would verify these signatures. -->
+                <macrodef name="unsign">
+                  <attribute name="library"/>
+                  <attribute name="jar" default="${project.build.directory}/lib/@{library}-jdk18on-${bouncycastle.version}.jar"/>
+                  <sequential>
+                    <jar destfile="@{jar}.part" level="1">
+                      <zipfileset src="@{jar}" excludes="META-INF/*.SF,META-INF/*.RSA,META-INF/*.DSA"/>
+                      <manifest><attribute name="Multi-Release" value="true"/></manifest>
+                    </jar>
+                    <move file="@{jar}.part" tofile="@{jar}"/>
+                  </sequential>
+                </macrodef>
+                <unsign library="bcprov"/>
+                <unsign library="bcpkix"/>
+                <unsign library="bcutil"/>
                 <loadfile property="libraries" srcFile="${project.build.directory}/libraries"/>
                 <echo file="${project.build.directory}/classpath" message="${project.artifactId}/target/${project.build.finalName}.jar:${libraries}"/>
               </target>

@@ -1,10 +1,10 @@
 package org.posthouse.agent;
 
-import java.util.Set;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
@@ -59,7 +59,10 @@ final class ControlServices {
             @Override
             public byte[] call(Link from, Opening head, byte[] request) throws IOException {
                 Set<String> fields = head.fields().keySet();
-return fields.contains(StatusGatherer.LOCAL_FIELD) ? Json.bytes(status.local(fields)) : Compressed.pack(status.gather(fields.contains(StatusGatherer.CONDITIONS_FIELD)).json());
+                return fields.contains(StatusGatherer.LOCAL_FIELD)
+                        ? Json.bytes(status.local(fields))
+                        : Compressed.pack(status.gather(fields.contains(StatusGatherer.CONDITIONS_FIELD))
+                                .json());
             }
         });
     }

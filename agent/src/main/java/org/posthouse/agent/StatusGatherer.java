@@ -1,19 +1,19 @@
 package org.posthouse.agent;
 
-import java.net.SocketTimeoutException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.posthouse.agent.StatusReport.ReplicaStatus;
@@ -73,7 +73,8 @@ final class StatusGatherer {
             String node,
             long pid,
             SortedMap<String, SortedMap<Long, String>> digests,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Long> certificateEnds, @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, ReplicaCondition> conditions) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Long> certificateEnds,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, ReplicaCondition> conditions) {
         Local {
             conditions = conditions == null ? new TreeMap<>() : conditions;
         }
@@ -118,7 +119,9 @@ final class StatusGatherer {
         SortedMap<String, ReplicaCondition> conditions = new TreeMap<>();
         SortedMap<String, SortedMap<Long, String>> digests = new TreeMap<>();
         for (HostedServer server : servers.all()) {
-if (fields.contains(CONDITIONS_FIELD)) {conditions.put(server.name(), server.condition());}
+            if (fields.contains(CONDITIONS_FIELD)) {
+                conditions.put(server.name(), server.condition());
+            }
             server.group().ifPresent(group -> {
                 SortedMap<Long, String> byIndex = new TreeMap<>();
                 for (Digest digest : group.digests()) {
@@ -131,13 +134,15 @@ if (fields.contains(CONDITIONS_FIELD)) {conditions.put(server.name(), server.con
                 self,
                 ProcessHandle.current().pid(),
                 digests,
-                Optional.of(links.certificate()).filter(_ -> fields.contains(CERTIFICATE_FIELD)).map(own -> own.expires()
-                        .toEpochMilli()), conditions);
+                Optional.of(links.certificate())
+                        .filter(_ -> fields.contains(CERTIFICATE_FIELD))
+                        .map(own -> own.expires().toEpochMilli()),
+                conditions);
     }
 
     /// The whole report; takes 700 ms at most when nodes do not answer.
     StatusReport gather() {
-return gather(true);
+        return gather(true);
     }
 
     /// @param conditions see [#CONDITIONS_FIELD]
@@ -149,10 +154,15 @@ return gather(true);
         ClusterImage image = Coordinator.seen(recorded, facts, System.currentTimeMillis());
         Map<String, Local> answers = new TreeMap<>();
         Set<String> late = ConcurrentHashMap.newKeySet();
-ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.named(groups)));
+        ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.named(groups)));
         List<StatusReport.NodeStatus> nodes = new ArrayList<>();
         for (Node node : image.nodes().values()) {
-            nodes.add(nodeStatus(image, facts, node, Optional.ofNullable(answers.get(node.name())), conditions && late.contains(node.name())));
+            nodes.add(nodeStatus(
+                    image,
+                    facts,
+                    node,
+                    Optional.ofNullable(answers.get(node.name())),
+                    conditions && late.contains(node.name())));
         }
         List<StatusReport.ServerStatus> servers = new ArrayList<>();
         for (VirtualServer server : image.virtualServers().values()) {
@@ -208,8 +218,11 @@ ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.
         List<Thread> asking = new ArrayList<>();
         for (String node : image.nodes().keySet()) {
             // Platform threads, because virtual ones would queue behind the mail.
-            links.link("node:" + node).ifPresent(link -> asking.add(
-                    Thread.ofPlatform().daemon().name("status-of-" + node).start(() -> askOne(link, node, request, answers, late))));
+            links.link("node:" + node)
+                    .ifPresent(link -> asking.add(Thread.ofPlatform()
+                            .daemon()
+                            .name("status-of-" + node)
+                            .start(() -> askOne(link, node, request, answers, late))));
         }
         if (image.nodes().containsKey(self)) {
             answers.put(self, local(fields.keySet()));
@@ -255,7 +268,8 @@ ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.
                 node.witness(),
                 node.since(),
                 answer.flatMap(Local::certificateEnds).orElse(0L),
-                diskStatus(facts, node), late && node.up());
+                diskStatus(facts, node),
+                late && node.up());
     }
 
     private static Optional<StatusReport.DiskStatus> diskStatus(Facts facts, Node node) {
@@ -328,7 +342,8 @@ ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.
                     .filter(found -> found.incarnation() == replica.incarnation());
             long applied = membership.map(Facts.Membership::applied).orElse(-1L);
             Optional<String> digest = common.flatMap(index -> digest(server, answers, replica.node(), index));
-Optional<ReplicaCondition> condition = Optional.ofNullable(answers.get(replica.node())).map(answer -> answer.conditions().get(server.name()));
+            Optional<ReplicaCondition> condition = Optional.ofNullable(answers.get(replica.node()))
+                    .map(answer -> answer.conditions().get(server.name()));
             replicas.add(new ReplicaStatus(
                     replica.node(),
                     replica.incarnation(),
@@ -342,8 +357,10 @@ Optional<ReplicaCondition> condition = Optional.ofNullable(answers.get(replica.n
                                     .map(log -> log.applied() - log.snapshot())
                                     .orElse(-1L)
                             : -1,
-                    note(image, facts, server, replica), condition.flatMap(ReplicaCondition::catchUp).map(StatusReport.CatchUpStatus::of),
-condition.flatMap(ReplicaCondition::scrub), condition.flatMap(ReplicaCondition::divergence).map(StatusReport.DivergenceStatus::of)));
+                    note(image, facts, server, replica),
+                    condition.flatMap(ReplicaCondition::catchUp).map(StatusReport.CatchUpStatus::of),
+                    condition.flatMap(ReplicaCondition::scrub),
+                    condition.flatMap(ReplicaCondition::divergence).map(StatusReport.DivergenceStatus::of)));
         }
         return replicas;
     }

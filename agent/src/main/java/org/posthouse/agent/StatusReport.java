@@ -1,15 +1,13 @@
 package org.posthouse.agent;
 
-import org.posthouse.mailstore.ScrubStatus;
-import org.posthouse.replication.CatchUp;
-import org.posthouse.cluster.Disk;
-import java.util.Locale;
-import java.io.IOException;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.posthouse.cluster.ClusterSettings;
+import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.EngineHealth;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.HistoryEntry;
@@ -18,6 +16,8 @@ import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Providers;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.SharedStorage;
+import org.posthouse.mailstore.ScrubStatus;
+import org.posthouse.replication.CatchUp;
 
 /// How the cluster stands, gathered by one node from all: what `status --json` prints.
 ///
@@ -131,7 +131,8 @@ public record StatusReport(
             boolean witness,
             long since,
             long certificateEnds,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskStatus> disk, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean busy) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskStatus> disk,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean busy) {}
 
     /// @param trouble `full`, `read-only`, `failing`, `slow`; `""` if nothing is wrong
     /// @param since milliseconds since 1970 when that was noticed; 0 for nothing
@@ -176,7 +177,8 @@ public record StatusReport(
     ///     if there is none
     /// @param keptEntries of a witness: entries in its log, mail among them; -1 if not known, or for others
     /// @param note `""`, or what is to be known besides
-    /// @param catchUp empty unless it is catching up; this and the next two are also empty if its node does not answer
+    /// @param catchUp empty unless it is catching up; this and the next two are also empty if its node does not
+    // answer
     public record ReplicaStatus(
             String node,
             int incarnation,
@@ -186,15 +188,23 @@ public record StatusReport(
             String digest,
             long digestIndex,
             long keptEntries,
-String note, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<CatchUpStatus> catchUp, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ScrubStatus> scrub, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DivergenceStatus> divergence) {}
+            String note,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<CatchUpStatus> catchUp,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ScrubStatus> scrub,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DivergenceStatus> divergence) {}
 
     /// A [CatchUp] with its expected time.
     ///
     /// @param secondsLeft at the current rate; -1 if unknown
-    public record CatchUpStatus(long bytesLeft, long bytesPerSecond, long bytesReceived, long spaceNeeded, long secondsLeft) {
+    public record CatchUpStatus(
+            long bytesLeft, long bytesPerSecond, long bytesReceived, long spaceNeeded, long secondsLeft) {
         static CatchUpStatus of(CatchUp progress) {
             boolean known = progress.bytesLeft() > 0 && progress.bytesPerSecond() > 0 && progress.spaceNeeded() == 0;
-            return new CatchUpStatus(progress.bytesLeft(), progress.bytesPerSecond(), progress.bytesReceived(), progress.spaceNeeded(),
+            return new CatchUpStatus(
+                    progress.bytesLeft(),
+                    progress.bytesPerSecond(),
+                    progress.bytesReceived(),
+                    progress.spaceNeeded(),
                     known ? Math.ceilDiv(progress.bytesLeft(), progress.bytesPerSecond()) : -1);
         }
 
@@ -204,13 +214,16 @@ String note, @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<CatchUpStatus>
             if (spaceNeeded > 0) {
                 return amount + ", waiting for disk space";
             }
-            return amount + (bytesPerSecond > 0 ? " at " + Disk.bytes(bytesPerSecond) + "/s" : "")
+            return amount
+                    + (bytesPerSecond > 0 ? " at " + Disk.bytes(bytesPerSecond) + "/s" : "")
                     + (secondsLeft < 0 ? "" : ", about " + timeLeft());
         }
 
         private String timeLeft() {
             long minutes = Math.ceilDiv(secondsLeft, 60);
-            return secondsLeft < 60 ? secondsLeft + " s" : (minutes < 60 ? "" : minutes / 60 + " h ") + minutes % 60 + " min";
+            return secondsLeft < 60
+                    ? secondsLeft + " s"
+                    : (minutes < 60 ? "" : minutes / 60 + " h ") + minutes % 60 + " min";
         }
     }
 

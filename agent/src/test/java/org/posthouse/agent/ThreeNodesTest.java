@@ -2,14 +2,13 @@ package org.posthouse.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.posthouse.link.Opening;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
-import java.util.Map;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Reply;
 import org.posthouse.link.Link;
+import org.posthouse.link.Opening;
 
 /// What leaves a cluster as it was: one of three nodes for all of it.
 @Timeout(600)
@@ -60,13 +60,24 @@ class ThreeNodesTest {
     @Test
     void replicaConditionsAreSentOnlyOnRequest() throws Exception {
         Link link = cluster.operator("n1");
-        cluster.await("the conditions of all replicas", () -> new ClusterClient(link).status().virtualServers().stream()
-                .flatMap(server -> server.replicas().stream()).filter(replica -> replica.scrub().isPresent()).count() == 6);
+        cluster.await(
+                "the conditions of all replicas",
+                () -> new ClusterClient(link)
+                                .status().virtualServers().stream()
+                                        .flatMap(server -> server.replicas().stream())
+                                        .filter(replica -> replica.scrub().isPresent())
+                                        .count()
+                        == 6);
 
         // The requests of earlier releases, which reject unknown fields.
         byte[] whole = link.call(new Opening("status", new TreeMap<>()), new byte[0], TestCluster.PATIENCE);
-        byte[] local = link.call(new Opening("status", new TreeMap<>(Map.of("local", "true", "certificate", "true"))), new byte[0], TestCluster.PATIENCE);
-        assertThat(Compressed.unpack(whole)).asString(StandardCharsets.UTF_8).doesNotContain("catchUp", "scrub", "divergence", "busy");
+        byte[] local = link.call(
+                new Opening("status", new TreeMap<>(Map.of("local", "true", "certificate", "true"))),
+                new byte[0],
+                TestCluster.PATIENCE);
+        assertThat(Compressed.unpack(whole))
+                .asString(StandardCharsets.UTF_8)
+                .doesNotContain("catchUp", "scrub", "divergence", "busy");
         assertThat(local).asString(StandardCharsets.UTF_8).doesNotContain("conditions");
         assertThat(Json.read(local, StatusGatherer.Local.class).conditions()).isEmpty();
     }

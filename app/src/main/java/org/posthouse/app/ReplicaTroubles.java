@@ -2,6 +2,7 @@ package org.posthouse.app;
 
 import static org.posthouse.monitoring.Trouble.Severity.CRITICAL;
 import static org.posthouse.monitoring.Trouble.Severity.WARNING;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,23 +27,31 @@ public final class ReplicaTroubles {
                 String stage = replica.at("/divergence/stage").asText();
                 boolean refilling = stage.equals("refilling");
                 if (refilling || stage.equals("refilled")) {
-                    all.add(diverged(name, node, refilling, replica.at("/divergence/setAside").asText()));
+                    all.add(diverged(
+                            name,
+                            node,
+                            refilling,
+                            replica.at("/divergence/setAside").asText()));
                 }
                 if (replica.path("role").asText().equals("failed") && !refilling && !replica.has("catchUp")) {
                     all.add(failed(name, node));
                 }
             }
         }
-        status.path("nodes").forEach(node -> space(status, node.path("name").asText()).ifPresent(all::add));
+        status.path("nodes")
+                .forEach(node -> space(status, node.path("name").asText()).ifPresent(all::add));
         return all;
     }
 
     /// One line for each replica of a virtual server that is catching up.
     public static List<String> progress(JsonNode server) {
-        return server.path("replicas").valueStream()
+        return server.path("replicas")
+                .valueStream()
                 .filter(replica -> replica.has("catchUp"))
                 .map(replica -> replica.path("node").asText() + " is catching up: "
-                        + Reports.JSON.convertValue(replica.get("catchUp"), CatchUpStatus.class).text())
+                        + Reports.JSON
+                                .convertValue(replica.get("catchUp"), CatchUpStatus.class)
+                                .text())
                 .toList();
     }
 
@@ -70,30 +79,43 @@ public final class ReplicaTroubles {
             return Optional.empty();
         }
         String names = String.join(", ", servers);
-        return Optional.of(new Trouble("replica-space:" + node, WARNING,
-                node + " needs " + Disk.bytes(bytes) + " more disk space to catch up on " + names, 0,
+        return Optional.of(new Trouble(
+                "replica-space:" + node,
+                WARNING,
+                node + " needs " + Disk.bytes(bytes) + " more disk space to catch up on " + names,
+                0,
                 "Its copy of the mail is incomplete. The next loss may stop " + names + ".",
                 "Free that much on " + node + " or enlarge its disk. It then continues by itself."));
     }
 
     private static Trouble failed(String server, String node) {
-        return new Trouble("replica:" + server + "/" + node, WARNING,
-                "The replica of " + server + " on " + node + " is out of service", 0,
+        return new Trouble(
+                "replica:" + server + "/" + node,
+                WARNING,
+                "The replica of " + server + " on " + node + " is out of service",
+                0,
                 "Users notice nothing. The next loss may stop " + server + ".",
                 "It is made anew by itself. If it is not within minutes: the log of " + node + ", and its disk.");
     }
 
     private static Trouble diverged(String server, String node, boolean refilling, String setAside) {
-        return new Trouble("replica-diverged:" + server + "/" + node, WARNING,
-                "The replica of " + server + " on " + node + " differed from the others and " + (refilling ? "is being" : "was") + " refilled", 0,
+        return new Trouble(
+                "replica-diverged:" + server + "/" + node,
+                WARNING,
+                "The replica of " + server + " on " + node + " differed from the others and "
+                        + (refilling ? "is being" : "was") + " refilled",
+                0,
                 refilling ? node + " cannot own " + server + " until that is done." : "The replicas agree again.",
                 "Check the memory and disk of " + node + ". What differed is kept there in " + setAside
                         + (refilling ? "." : "; delete that folder to clear this warning."));
     }
 
     private static Trouble undecided(String server) {
-        return new Trouble("replicas-differ:" + server, CRITICAL,
-                "The replicas of " + server + " differ, and no majority agrees", 0,
+        return new Trouble(
+                "replicas-differ:" + server,
+                CRITICAL,
+                "The replicas of " + server + " differ, and no majority agrees",
+                0,
                 "Users may see different mail after a failover. Nothing is repaired automatically.",
                 "Take a backup, and bring back any replica that is down. If they still differ, replace the wrong one:"
                         + " 'posthouse group move-replica'.");

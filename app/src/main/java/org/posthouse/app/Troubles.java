@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.posthouse.cluster.Disk;
@@ -41,7 +39,7 @@ public final class Troubles {
         Troubles troubles = new Troubles(status, now);
         troubles.majority();
         troubles.virtualServers();
-troubles.all.addAll(ReplicaTroubles.of(status));
+        troubles.all.addAll(ReplicaTroubles.of(status));
         troubles.engines();
         troubles.addresses();
         troubles.disks();
@@ -262,7 +260,9 @@ troubles.all.addAll(ReplicaTroubles.of(status));
             if (text(server, "state").equals("online")
                     && !server.path("survivesOwnerLoss").asBoolean()) {
                 unsafe.add(text(server, "name"));
-                if (!ReplicaTroubles.waitsForSpace(server)) {noFailover.add(noFailover(server));}
+                if (!ReplicaTroubles.waitsForSpace(server)) {
+                    noFailover.add(noFailover(server));
+                }
             }
         }
         String next = unsafe.isEmpty()
@@ -299,11 +299,16 @@ troubles.all.addAll(ReplicaTroubles.of(status));
         String name = text(server, "name");
         String reason = text(server, "reason");
         List<String> progress = ReplicaTroubles.progress(server);
-        return new Trouble("no-failover:" + name, WARNING,
-                name + " does not survive the loss of its owner" + (reason.isEmpty() ? "" : ": " + reason), 0,
+        return new Trouble(
+                "no-failover:" + name,
+                WARNING,
+                name + " does not survive the loss of its owner" + (reason.isEmpty() ? "" : ": " + reason),
+                0,
                 "Users notice nothing yet.",
-                progress.isEmpty() ? "After a change it takes some seconds. If it stays so, there is too little room: add a node, or"
-                        + " 'posthouse group prop " + name + "'." : "Wait. " + String.join("; ", progress) + ".");
+                progress.isEmpty()
+                        ? "After a change it takes some seconds. If it stays so, there is too little room: add a"
+                                + " node, or 'posthouse group prop " + name + "'."
+                        : "Wait. " + String.join("; ", progress) + ".");
     }
 
     private void frontEnds() {

@@ -1,24 +1,19 @@
 package org.posthouse.cli;
 
-import org.posthouse.link.RemoteException;
-import org.posthouse.app.Reports;
-import java.net.SocketTimeoutException;
-import java.util.Collection;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -33,6 +28,7 @@ import org.posthouse.agent.StatusReport;
 import org.posthouse.app.Installation;
 import org.posthouse.app.Machine;
 import org.posthouse.app.RemoteCall;
+import org.posthouse.app.Reports;
 import org.posthouse.app.ServingNode;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
@@ -43,6 +39,7 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
 import org.posthouse.link.Links;
 import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.RemoteException;
 import org.posthouse.link.Renewal;
 import org.posthouse.support.ClusterFacts;
 import org.slf4j.Logger;
@@ -55,8 +52,8 @@ final class ClusterControl implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterControl.class);
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final Duration LINK_WITHIN = Duration.ofSeconds(8);
-private static final Duration BUSY_WITHIN = Duration.ofSeconds(30);
-private static final Duration ALL_REPORTS_WITHIN = Duration.ofSeconds(3);
+    private static final Duration BUSY_WITHIN = Duration.ofSeconds(30);
+    private static final Duration ALL_REPORTS_WITHIN = Duration.ofSeconds(3);
     private static final Duration MAJORITY_WITHIN = Duration.ofSeconds(2);
     private static final long POLL_MILLIS = 250;
     private static final long LINK_POLL_MILLIS = 10;
@@ -69,7 +66,7 @@ private static final Duration ALL_REPORTS_WITHIN = Duration.ofSeconds(3);
     private final Optional<GuardedCall> guarded = GuardedCall.current();
     private final Optional<CommandAudit> audit = CommandAudit.current();
     private boolean majorityAwaited;
-private volatile Set<String> late = Set.of(); // at the last status; these are asked last
+    private volatile Set<String> late = Set.of(); // at the last status; these are asked last
 
     /// What is asked of a node.
     private interface Question<T> {
@@ -132,7 +129,8 @@ private volatile Set<String> late = Set.of(); // at the last status; these are a
         ObjectNode status = poll();
         for (JsonNode node : status.path("nodes")) {
             addProcess((ObjectNode) node);
-            if (node.path("state").asText().equals("up") && late.contains("node:" + node.path("name").asText())) {
+            if (node.path("state").asText().equals("up")
+                    && late.contains("node:" + node.path("name").asText())) {
                 ((ObjectNode) node).put("busy", true);
             }
         }
@@ -192,8 +190,10 @@ private volatile Set<String> late = Set.of(); // at the last status; these are a
     }
 
     private static NoAnswerException busy(Collection<String> peers, IOException cause) {
-        return new NoAnswerException(String.join(", ", peers).replace("node:", "") + (peers.size() == 1 ? " is" : " are")
-                + " busy or suspended: connected, but no answer in time. Check the load and try again", cause);
+        return new NoAnswerException(
+                String.join(", ", peers).replace("node:", "") + (peers.size() == 1 ? " is" : " are")
+                        + " busy or suspended: connected, but no answer in time. Check the load and try again",
+                cause);
     }
 
     /// The first link to stand may be that to a node which is behind; of a majority one has the newest image.
@@ -346,7 +346,9 @@ private volatile Set<String> late = Set.of(); // at the last status; these are a
         try {
             return audited(links.await("node:" + node, inside.isPresent() ? Duration.ZERO : LINK_WITHIN));
         } catch (IOException e) {
-if (links.accepting().contains("node:" + node)) {throw busy(List.of(node), e);}
+            if (links.accepting().contains("node:" + node)) {
+                throw busy(List.of(node), e);
+            }
             throw new IOException("there is no link to it from here; " + folder.whereLogsAre(), e);
         }
     }
@@ -426,17 +428,19 @@ if (links.accepting().contains("node:" + node)) {throw busy(List.of(node), e);}
     <T> List<T> callAll(Call<T> call) throws IOException {
         IOException last = new NoAnswerException(anyNode().peer() + " does not answer", null);
         List<T> answers = new ArrayList<>();
-List<String> timedOut = new ArrayList<>();
+        List<String> timedOut = new ArrayList<>();
         for (Link node : links.standing()) {
             try {
                 answers.add(call.make(audited(node)));
-} catch (SocketTimeoutException e) {timedOut.add(node.peer()); last = e;
+            } catch (SocketTimeoutException e) {
+                timedOut.add(node.peer());
+                last = e;
             } catch (IOException e) {
                 last = e;
             }
         }
         if (answers.isEmpty()) {
-throw last instanceof SocketTimeoutException ? busy(timedOut, last) : last;
+            throw last instanceof SocketTimeoutException ? busy(timedOut, last) : last;
         }
         return answers;
     }
@@ -453,18 +457,22 @@ throw last instanceof SocketTimeoutException ? busy(timedOut, last) : last;
         links.standing().stream()
                 .filter(link -> !link.peer().equals(first.peer()))
                 .forEach(nodes::add);
-Set<String> slow = late;
-nodes.sort(Comparator.comparing(node -> slow.contains(node.peer())));
-List<String> timedOut = new ArrayList<>();
+        Set<String> slow = late;
+        nodes.sort(Comparator.comparing(node -> slow.contains(node.peer())));
+        List<String> timedOut = new ArrayList<>();
         for (Link node : nodes) {
             try {
                 return call.make(node);
-} catch (SocketTimeoutException e) {timedOut.add(node.peer()); last = e;
+            } catch (SocketTimeoutException e) {
+                timedOut.add(node.peer());
+                last = e;
             } catch (IOException e) {
                 last = e;
             }
         }
-if (last instanceof SocketTimeoutException) {throw busy(timedOut, last);}
+        if (last instanceof SocketTimeoutException) {
+            throw busy(timedOut, last);
+        }
         throw new NoAnswerException("no node answers; the last one said: " + last.getMessage(), last);
     }
 
@@ -480,8 +488,8 @@ if (last instanceof SocketTimeoutException) {throw busy(timedOut, last);}
             return self.get();
         }
         long start = System.nanoTime();
-int nodes = folder.nodes().size();
-while (System.nanoTime() - start < (links.accepting().isEmpty() ? within : busyWithin).toNanos()) {
+        int nodes = folder.nodes().size();
+        while (System.nanoTime() - start < (links.accepting().isEmpty() ? within : busyWithin).toNanos()) {
             List<Link> standing = links.standing();
             if (!standing.isEmpty()) {
                 return standing.getFirst();
@@ -495,8 +503,10 @@ while (System.nanoTime() - start < (links.accepting().isEmpty() ? within : busyW
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
-List<String> accepting = links.accepting();
-if (!accepting.isEmpty()) {throw busy(accepting, null);}
+        List<String> accepting = links.accepting();
+        if (!accepting.isEmpty()) {
+            throw busy(accepting, null);
+        }
         throw new NoAnswerException(
                 "no node of the cluster in " + folder.dir() + " can be reached at "
                         + folder.nodes().values() + "; " + folder.whereLogsAre(),

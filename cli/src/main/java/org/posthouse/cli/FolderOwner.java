@@ -14,13 +14,18 @@ final class FolderOwner {
     private static final Logger LOG = LoggerFactory.getLogger(FolderOwner.class);
 
     /// Settings and certificates are at most three levels deep. `-execdir` refuses a PATH with relative entries.
-    private static final String CHOWN_SETTINGS = "PATH=/usr/bin:/bin find \"$1\" -maxdepth 3 -uid 0 -execdir chown -hf --from=0 \"$0\" {} +";
+    private static final String CHOWN_SETTINGS =
+            "PATH=/usr/bin:/bin find \"$1\" -maxdepth 3 -uid 0 -execdir chown -hf --from=0 \"$0\" {} +";
 
     private FolderOwner() {}
 
     /// Like [#handOver], but does not walk the mail after a command that leaves it to the nodes.
     static void handOverAfter(String command, Path dir) {
-        handOver(dir, OperationTable.find(command).map(row -> row.mode() == OperationTable.Mode.LOCAL).orElse(true));
+        handOver(
+                dir,
+                OperationTable.find(command)
+                        .map(row -> row.mode() == OperationTable.Mode.LOCAL)
+                        .orElse(true));
     }
 
     /// Gives the folder's owner what root has written there.
@@ -34,7 +39,10 @@ final class FolderOwner {
                 // Unlike a walk by paths, these cannot be led out of the folder by a link that is put in meanwhile.
                 String owner = id(dir, "uid") + ":" + id(dir, "gid");
                 String path = dir.toRealPath().toString();
-                var _ = Subprocess.run(withMail ? List.of("chown", "-RPhf", "--from=0", owner, path) : List.of("sh", "-c", CHOWN_SETTINGS, owner, path));
+                var _ = Subprocess.run(
+                        withMail
+                                ? List.of("chown", "-RPhf", "--from=0", owner, path)
+                                : List.of("sh", "-c", CHOWN_SETTINGS, owner, path));
             }
         } catch (IOException e) {
             LOG.debug("Not all in {} was handed over: files of a running node come and go.", dir, e);

@@ -1,10 +1,10 @@
 package org.posthouse.cli;
 
-import java.security.spec.ECGenParameterSpec;
-import java.security.GeneralSecurityException;
-import java.security.KeyPairGenerator;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
@@ -94,7 +94,7 @@ public final class Main implements Runnable {
 
     /// Runs one command and ends the process with its status.
     public static void main(String[] arguments) {
-Thread.ofPlatform().daemon().name("prepare-tls").start(Main::prepareTls);
+        Thread.ofPlatform().daemon().name("prepare-tls").start(Main::prepareTls);
         JavaLogging.join();
         // Without a command there is nothing to do but to say which there are.
         String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
@@ -129,7 +129,7 @@ Thread.ofPlatform().daemon().name("prepare-tls").start(Main::prepareTls);
     public static CommandLine commandLineFor(String name) {
         List<Class<?>> named = COMMANDS.stream()
                 .filter(command -> command.getAnnotation(Command.class).name().equals(name))
-.limit(1)
+                .limit(1)
                 .toList();
         return named.isEmpty() ? commandLine() : commandLine(named);
     }

@@ -55,7 +55,8 @@ final class MonitoringClient {
     }
 
     private static byte[] certificatesJson(ClusterControl control) throws IOException {
-        return control.call(node -> node.call(new Opening(CertificateReport.KIND, new TreeMap<>()), new byte[0], DEADLINE));
+        return control.call(
+                node -> node.call(new Opening(CertificateReport.KIND, new TreeMap<>()), new byte[0], DEADLINE));
     }
 
     /// They are left out if the nodes are of a release without this report.

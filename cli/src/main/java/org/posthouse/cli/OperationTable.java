@@ -1,7 +1,5 @@
 package org.posthouse.cli;
 
-import picocli.CommandLine.ParseResult;
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.admin.Permission;
+import picocli.CommandLine.ParseResult;
 
 /// The classification of all commands, from `operations.txt`, which explains its marks.
 final class OperationTable {
@@ -47,7 +47,11 @@ final class OperationTable {
 
     /// The words of the command that was given: `user add`.
     static String name(ParseResult parsed) {
-        return parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName().replaceFirst("^\\S+ ?", "");
+        return parsed.asCommandLineList()
+                .getLast()
+                .getCommandSpec()
+                .qualifiedName()
+                .replaceFirst("^\\S+ ?", "");
     }
 
     /// @param command its words: `user add`
@@ -56,8 +60,8 @@ final class OperationTable {
     }
 
     private static List<Row> read() {
-Pattern columns = Pattern.compile(" {2,}");
-Pattern words = Pattern.compile(" +");
+        Pattern columns = Pattern.compile(" {2,}");
+        Pattern words = Pattern.compile(" +");
         try (InputStream in = OperationTable.class.getResourceAsStream("operations.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

@@ -1,6 +1,5 @@
 package org.posthouse.cli;
 
-import org.posthouse.app.DetachedProcesses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -13,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.app.ClusterFolder;
+import org.posthouse.app.DetachedProcesses;
 import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.app.SampleCluster;
@@ -89,7 +89,9 @@ final class RehearseCommand implements Callable<Integer> {
     }
 
     private static void status(ClusterFolder folder) throws IOException {
-        DetachedProcesses.note(folder.process("n1"), ProcessHandle.current()); // so that the sample counts as running
+        for (String name : folder.processes()) {
+            DetachedProcesses.note(folder.process(name), ProcessHandle.current()); // so that they count as running
+        }
         Main.commandLineFor("status").execute("status", "--dir", folder.dir().toString());
     }
 

@@ -1,15 +1,14 @@
 package org.posthouse.cli;
 
-import java.util.TreeMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.ArrayList;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -38,7 +37,8 @@ record StatusPoll(Optional<ObjectNode> newest, Set<String> late) {
         Set<String> late = new TreeSet<>();
         for (Link node : nodes) {
             late.add(node.peer());
-            Thread.startVirtualThread(() -> answers.add(new Answer(node.peer(), ask(node, firstWithin.plus(allWithin)))));
+            Thread.startVirtualThread(
+                    () -> answers.add(new Answer(node.peer(), ask(node, firstWithin.plus(allWithin)))));
         }
         Map<String, ObjectNode> reports = new TreeMap<>();
         try {
@@ -55,7 +55,10 @@ record StatusPoll(Optional<ObjectNode> newest, Set<String> late) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-        return new StatusPoll(reports.values().stream().max(Comparator.comparingLong(report -> report.at("/cluster/imageVersion").asLong())), late);
+        return new StatusPoll(
+                reports.values().stream().max(Comparator.comparingLong(report -> report.at("/cluster/imageVersion")
+                        .asLong())),
+                late);
     }
 
     private static Optional<ObjectNode> ask(Link node, Duration deadline) {

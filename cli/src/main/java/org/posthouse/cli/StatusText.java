@@ -1,7 +1,5 @@
 package org.posthouse.cli;
 
-import org.posthouse.app.ReplicaTroubles;
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,9 +8,11 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.posthouse.app.CertificateReport;
+import org.posthouse.app.ReplicaTroubles;
 import org.posthouse.app.Reports;
 import org.posthouse.app.TextTable;
 import org.posthouse.app.Troubles;
@@ -55,7 +55,7 @@ final class StatusText {
         if (!certificates.ports().isEmpty()) {
             text.append('\n').append(certificates.table());
         }
-text.append(scrub(status));
+        text.append(scrub(status));
         text.append(backup(Activity.in(status).backup()));
         return text.append(validation(cluster.path("validation"))).toString();
     }
@@ -144,7 +144,9 @@ text.append(scrub(status));
                 row.add(2, node.path("pid").asText("-"));
             }
             table.row(row.toArray(String[]::new));
-if (node.path("busy").asBoolean()) {table.note(node.path("name").asText() + " is busy: it is running, but slow to answer");}
+            if (node.path("busy").asBoolean()) {
+                table.note(node.path("name").asText() + " is busy: it is running, but slow to answer");
+            }
         }
         return table.within(COLUMNS);
     }
@@ -164,7 +166,7 @@ if (node.path("busy").asBoolean()) {table.note(node.path("name").asText() + " is
                     heir.isEmpty() ? "none" : heir,
                     server.path("survivesOwnerLoss").asBoolean() ? "yes" : "no",
                     server.has("shared") ? shared(server.path("shared")) : String.join(", ", replicas));
-ReplicaTroubles.progress(server).forEach(table::note);
+            ReplicaTroubles.progress(server).forEach(table::note);
             for (JsonNode replica : server.path("replicas")) {
                 String note = replica.path("note").asText("");
                 if (!note.isEmpty()) {
@@ -186,7 +188,10 @@ ReplicaTroubles.progress(server).forEach(table::note);
         if (!List.of("leader", "voter", "witness").contains(role)) {
             more.add(role);
         }
-if (List.of("undecided", "refilling").contains(replica.at("/divergence/stage").asText())) {more.add("differs");}
+        if (List.of("undecided", "refilling")
+                .contains(replica.at("/divergence/stage").asText())) {
+            more.add("differs");
+        }
         if (lag > 0) {
             more.add(lag + " behind");
         }
@@ -239,10 +244,14 @@ if (List.of("undecided", "refilling").contains(replica.at("/divergence/stage").a
         for (JsonNode server : status.path("virtualServers")) {
             server.path("replicas").findValues("scrub").stream()
                     .min(Comparator.comparingLong(StatusText::lastPass).thenComparingLong(StatusText::percent))
-                    .map(scrub -> lastPass(scrub) > 0 ? Reports.shown(lastPass(scrub)) : "none yet (" + percent(scrub) + "% done)")
+                    .map(scrub -> lastPass(scrub) > 0
+                            ? Reports.shown(lastPass(scrub))
+                            : "none yet (" + percent(scrub) + "% done)")
                     .ifPresent(last -> servers.add(server.path("name").asText() + " " + last));
         }
-        return servers.isEmpty() ? "" : "\n" + wrapped("", "  ", "Last full scrub: " + String.join(", ", servers) + ".");
+        return servers.isEmpty()
+                ? ""
+                : "\n" + wrapped("", "  ", "Last full scrub: " + String.join(", ", servers) + ".");
     }
 
     private static long lastPass(JsonNode scrub) {
@@ -250,7 +259,9 @@ if (List.of("undecided", "refilling").contains(replica.at("/divergence/stage").a
     }
 
     private static long percent(JsonNode scrub) {
-        return 100 * scrub.path("doneBytes").asLong() / Math.max(1, scrub.path("totalBytes").asLong());
+        return 100
+                * scrub.path("doneBytes").asLong()
+                / Math.max(1, scrub.path("totalBytes").asLong());
     }
 
     private static String backup(BackupStatus backup) {

@@ -2,26 +2,26 @@ package org.posthouse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.io.IOException;
+
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.zip.GZIPOutputStream;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.app.ClusterFolder;
 import org.posthouse.app.SampleCluster;
-import org.posthouse.testkit.FreePorts;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServer;
 import org.posthouse.link.LinkService;
@@ -29,6 +29,7 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerIdentity;
+import org.posthouse.testkit.FreePorts;
 
 /// Commands tell a node that is slow from one that is not there.
 class BusyNodeTest {
@@ -42,7 +43,8 @@ class BusyNodeTest {
     @BeforeEach
     void create(@TempDir Path dir) throws IOException {
         int base = FreePorts.base(List.of("127.0.0.11"), List.of(801));
-        folder = ClusterFolder.create(dir.resolve("data"), new SampleCluster("busy", UUID.randomUUID(), 0, base, 1, 1, 0, 1, List.of()));
+        folder = ClusterFolder.create(
+                dir.resolve("data"), new SampleCluster("busy", UUID.randomUUID(), 0, base, 1, 1, 0, 1, List.of()));
         address = new InetSocketAddress("127.0.0.11", base + 801);
     }
 
@@ -63,15 +65,20 @@ class BusyNodeTest {
         try (ServerSocket port = new ServerSocket(address.getPort(), 8, address.getAddress());
                 ClusterControl control = ClusterControl.open(folder);
                 Socket accepted = port.accept()) {
-            assertThat(accepted.getInputStream().read()).as("the start of the handshake").isPositive();
+            assertThat(accepted.getInputStream().read())
+                    .as("the start of the handshake")
+                    .isPositive();
             assertThatThrownBy(() -> control.anyNode(LONG, SHORT)).hasMessageStartingWith("n1 is busy");
         }
     }
 
     @Test
     void anUnansweredCallIsBusy() throws IOException {
-        try (LinkServer _ = node(); ClusterControl control = ClusterControl.open(folder)) {
-            assertThatThrownBy(() -> control.call(node -> node.call(new Opening("status", new TreeMap<>()), new byte[0], SHORT))).hasMessageStartingWith("n1 is busy");
+        try (LinkServer _ = node();
+                ClusterControl control = ClusterControl.open(folder)) {
+            assertThatThrownBy(() ->
+                            control.call(node -> node.call(new Opening("status", new TreeMap<>()), new byte[0], SHORT)))
+                    .hasMessageStartingWith("n1 is busy");
             assertThat(StatusPoll.of(control.standing(), LONG, SHORT).late()).containsExactly("node:n1");
         }
     }
@@ -79,8 +86,11 @@ class BusyNodeTest {
     @Test
     void theFirstReportIsAwaitedLongerThanTheOthers() throws IOException {
         answers.release();
-        try (LinkServer _ = node(); ClusterControl control = ClusterControl.open(folder)) {
-            assertThat(StatusPoll.of(List.of(control.anyNode(LONG, LONG)), Duration.ZERO, LONG).newest()).isPresent();
+        try (LinkServer _ = node();
+                ClusterControl control = ClusterControl.open(folder)) {
+            assertThat(StatusPoll.of(List.of(control.anyNode(LONG, LONG)), Duration.ZERO, LONG)
+                            .newest())
+                    .isPresent();
         }
     }
 
@@ -98,6 +108,7 @@ class BusyNodeTest {
                 return packed.toByteArray();
             }
         });
-        return LinkServer.start(address, PeerIdentity.load(folder.process("n1").resolve("tls")), services, LinkSettings.DEFAULT);
+        return LinkServer.start(
+                address, PeerIdentity.load(folder.process("n1").resolve("tls")), services, LinkSettings.DEFAULT);
     }
 }

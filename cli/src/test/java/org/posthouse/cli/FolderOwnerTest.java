@@ -2,6 +2,7 @@ package org.posthouse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,8 @@ class FolderOwnerTest {
     @Test
     void onlyLocalCommandsWalkTheMail(@TempDir Path dir) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
-        Path certificate = Files.createFile(Files.createDirectories(dir.resolve("operator/tls")).resolve("peer.pem"));
+        Path certificate = Files.createFile(
+                Files.createDirectories(dir.resolve("operator/tls")).resolve("peer.pem"));
         Path mail = Files.createDirectories(dir.resolve("node/groups/vs1/segments"));
         Files.setAttribute(dir, "unix:uid", 4711);
 

@@ -39,8 +39,9 @@ class StatusTextTest {
                "held": true, "epoch": 3, "trouble": ""}]}
             """;
 
-private static final String REPLICA = "/virtualServers/0/replicas/1/";
-private static final String CATCHING_UP = REPLICA + "catchUp={\"bytesLeft\": 5000000000000, \"bytesPerSecond\": 100000000, \"secondsLeft\": 50000}";
+    private static final String REPLICA = "/virtualServers/0/replicas/1/";
+    private static final String CATCHING_UP =
+            REPLICA + "catchUp={\"bytesLeft\": 5000000000000, \"bytesPerSecond\": 100000000, \"secondsLeft\": 50000}";
     private static final String FULL = "/nodes/1/disk={\"trouble\": \"full\", \"freeBytes\": 0, \"since\": ";
 
     private static JsonNode status(String... changes) throws IOException {
@@ -72,17 +73,31 @@ private static final String CATCHING_UP = REPLICA + "catchUp={\"bytesLeft\": 500
 
     @Test
     void progressScrubsAndBusyNodesAreShownButAreNoTrouble() throws IOException {
-        JsonNode status = status(CATCHING_UP, "/nodes/2/busy=true",
+        JsonNode status = status(
+                CATCHING_UP,
+                "/nodes/2/busy=true",
                 "/virtualServers/0/replicas/0/scrub={\"lastPassMillis\": 1000}",
                 REPLICA + "scrub={\"lastPassMillis\": 0, \"doneBytes\": 1, \"totalBytes\": 4}");
-        assertThat(StatusText.of(status, NOW)).contains("all is well", "n3 is busy", "n2 is catching up: 5.0 TB left at 100 MB/s, about 13 h 54 min", "Last full scrub: vs1 none yet (25% done).");
+        assertThat(StatusText.of(status, NOW))
+                .contains(
+                        "all is well",
+                        "n3 is busy",
+                        "n2 is catching up: 5.0 TB left at 100 MB/s, about 13 h 54 min",
+                        "Last full scrub: vs1 none yet (25% done).");
     }
 
     @Test
     void lackOfSpaceIsOneTrouble() throws IOException {
-        JsonNode status = status(CATCHING_UP, REPLICA + "catchUp/spaceNeeded=3000000000", REPLICA + "role=\"failed\"", "/virtualServers/0/survivesOwnerLoss=false");
-        status.withArrayProperty("virtualServers").add(status.at("/virtualServers/0").<ObjectNode>deepCopy().put("name", "vs2"));
-        assertThat(StatusText.of(status, NOW)).contains("1 thing is wrong", "n2 needs 6.0 GB more disk space to catch up on vs1, vs2").containsOnlyOnce("GB more");
+        JsonNode status = status(
+                CATCHING_UP,
+                REPLICA + "catchUp/spaceNeeded=3000000000",
+                REPLICA + "role=\"failed\"",
+                "/virtualServers/0/survivesOwnerLoss=false");
+        status.withArrayProperty("virtualServers")
+                .add(status.at("/virtualServers/0").<ObjectNode>deepCopy().put("name", "vs2"));
+        assertThat(StatusText.of(status, NOW))
+                .contains("1 thing is wrong", "n2 needs 6.0 GB more disk space to catch up on vs1, vs2")
+                .containsOnlyOnce("GB more");
     }
 
     static Stream<List<String>> troubles() {
@@ -101,10 +116,10 @@ private static final String CATCHING_UP = REPLICA + "catchUp={\"bytesLeft\": 500
                 List.of("the node owns nothing any more", FULL + ago + "}"),
                 List.of("n2 was admitted and has not been heard yet", "/nodes/1/state=\"joining\""),
                 List.of("vs1 does not survive the loss of its owner", unsafe),
-List.of("Wait. n2 is catching up: 5.0 TB left", unsafe, CATCHING_UP),
-List.of("no majority agrees", REPLICA + "divergence={\"stage\": \"undecided\"}"),
-List.of("n2 cannot own vs1", REPLICA + "divergence={\"stage\": \"refilling\"}"),
-List.of("/x; delete", REPLICA + "divergence={\"stage\": \"refilled\", \"setAside\": \"/x\"}"),
+                List.of("Wait. n2 is catching up: 5.0 TB left", unsafe, CATCHING_UP),
+                List.of("no majority agrees", REPLICA + "divergence={\"stage\": \"undecided\"}"),
+                List.of("n2 cannot own vs1", REPLICA + "divergence={\"stage\": \"refilling\"}"),
+                List.of("/x; delete", REPLICA + "divergence={\"stage\": \"refilled\", \"setAside\": \"/x\"}"),
                 List.of(
                         "Bring n1 back, with what is on its disk",
                         n1Down,

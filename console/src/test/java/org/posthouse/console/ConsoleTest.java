@@ -3,8 +3,6 @@ package org.posthouse.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.console.FakeOperations.HOSTILE;
 
-import org.posthouse.agent.StatusReport.DivergenceStatus;
-import org.posthouse.agent.StatusReport.CatchUpStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Role;
+import org.posthouse.agent.StatusReport.CatchUpStatus;
+import org.posthouse.agent.StatusReport.DivergenceStatus;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Event;
 import org.posthouse.monitoring.Alert;
@@ -182,7 +182,13 @@ class ConsoleTest {
         cluster.catchUps.put("n2", new CatchUpStatus(3_000_000_000L, 40_000_000, 1_000_000_000, 0, 75));
         cluster.catchUps.put("n4", new CatchUpStatus(9_000_000_000L, 0, 0, 2_000_000_000, -1));
         cluster.divergences.put("n2", new DivergenceStatus("refilling", "/var/lib/posthouse/node/diverged/vs1"));
-        assertThat(page("/servers/vs1")).contains("3.0 GB left at 40 MB/s, about 2 min", "needs 2.0 GB more", "differs", "diverged/vs1", "pass at 25%");
+        assertThat(page("/servers/vs1"))
+                .contains(
+                        "3.0 GB left at 40 MB/s, about 2 min",
+                        "needs 2.0 GB more",
+                        "differs",
+                        "diverged/vs1",
+                        "pass at 25%");
     }
 
     @Test

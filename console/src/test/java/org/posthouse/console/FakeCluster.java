@@ -2,8 +2,6 @@ package org.posthouse.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.posthouse.mailstore.ScrubStatus;
-import java.util.concurrent.ConcurrentHashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.admin.ClusterView;
@@ -36,13 +35,14 @@ import org.posthouse.cluster.Reply;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.link.Link;
+import org.posthouse.mailstore.ScrubStatus;
 
 /// An image changed by the coordinator's own rules, and the status that goes with it. Nothing runs.
 final class FakeCluster implements ClusterView {
     static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
 
-final Map<String, StatusReport.CatchUpStatus> catchUps = new ConcurrentHashMap<>();
-final Map<String, StatusReport.DivergenceStatus> divergences = new ConcurrentHashMap<>();
+    final Map<String, StatusReport.CatchUpStatus> catchUps = new ConcurrentHashMap<>();
+    final Map<String, StatusReport.DivergenceStatus> divergences = new ConcurrentHashMap<>();
 
     private volatile ClusterImage image;
 
@@ -119,14 +119,26 @@ final Map<String, StatusReport.DivergenceStatus> divergences = new ConcurrentHas
                 false,
                 node.since(),
                 0,
-                Optional.of(disk), false);
+                Optional.of(disk),
+                false);
     }
 
     private ServerStatus status(VirtualServer server) {
         String owner = server.permission().owner();
         List<ReplicaStatus> replicas = server.replicas().replicas().stream()
-                .map(replica -> new ReplicaStatus(replica.node(), 1, "voter", 1, 0, "", 0, -1, "", Optional.ofNullable(catchUps.get(replica.node())),
-Optional.of(new ScrubStatus(1_790_000_000_000L, 30, 120)), Optional.ofNullable(divergences.get(replica.node()))))
+                .map(replica -> new ReplicaStatus(
+                        replica.node(),
+                        1,
+                        "voter",
+                        1,
+                        0,
+                        "",
+                        0,
+                        -1,
+                        "",
+                        Optional.ofNullable(catchUps.get(replica.node())),
+                        Optional.of(new ScrubStatus(1_790_000_000_000L, 30, 120)),
+                        Optional.ofNullable(divergences.get(replica.node()))))
                 .toList();
         boolean survives = replicas.size() == 3 && replicas.stream().allMatch(replica -> up(replica.node()));
         return new ServerStatus(

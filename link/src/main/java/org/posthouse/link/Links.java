@@ -1,6 +1,5 @@
 package org.posthouse.link;
 
-import java.util.Set;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -34,7 +34,7 @@ public final class Links implements AutoCloseable {
     private final Map<String, LinkConnection> standing = new ConcurrentHashMap<>();
     private final Map<String, String> refusals = new ConcurrentHashMap<>(); // by peer
     private final BulkStreams bulk;
-private final Set<String> accepting = ConcurrentHashMap.newKeySet();
+    private final Set<String> accepting = ConcurrentHashMap.newKeySet();
     private final LinkClock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -239,7 +239,7 @@ private final Set<String> accepting = ConcurrentHashMap.newKeySet();
 
         void stop(String reason) {
             stopped.countDown();
-accepting.remove(peer);
+            accepting.remove(peer);
             LinkConnection link = current;
             if (link != null) {
                 Thread.ofVirtual().name("link-" + peer + "-close").start(() -> link.close(reason));
@@ -278,7 +278,9 @@ accepting.remove(peer);
                     boolean lasted = System.nanoTime() - attempted > LONGEST_RETRY.toNanos();
                     if (lasted && lastFailure.isEmpty()) {
                         pause = FIRST_RETRY;
-                    } else if (!lasted && !lastFailure.isEmpty()) {accepting.remove(peer);}
+                    } else if (!lasted && !lastFailure.isEmpty()) {
+                        accepting.remove(peer);
+                    }
                     if (stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                         return;
                     }
@@ -297,11 +299,11 @@ accepting.remove(peer);
             try {
                 socket.connect(to, (int) settings.connectTimeout().toMillis());
             } catch (IOException e) {
-accepting.remove(peer);
+                accepting.remove(peer);
                 socket.close();
                 throw e;
             }
-accepting.add(peer);
+            accepting.add(peer);
             return LinkConnection.connect(socket, to, peer, identity, settings, services);
         }
 

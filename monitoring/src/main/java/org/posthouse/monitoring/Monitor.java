@@ -120,10 +120,12 @@ public final class Monitor implements Monitoring {
         List<String> down = Stream.concat(
                         status.path("nodes").valueStream(),
                         status.path("frontEnds").valueStream())
-                .filter(one -> !one.path("state").asText().equals("up") || (one.path("busy").asBoolean() && trouble.kind().startsWith("replica-")))
-.map(one -> one.path("name").asText())
+                .filter(one -> !one.path("state").asText().equals("up")
+                        || (one.path("busy").asBoolean() && trouble.kind().startsWith("replica-")))
+                .map(one -> one.path("name").asText())
                 .toList();
-boolean lacksSpace = Trouble.in(status).stream().anyMatch(one -> one.kind().equals("replica-space"));
+        boolean lacksSpace =
+                Trouble.in(status).stream().anyMatch(one -> one.kind().equals("replica-space"));
         return Stream.concat(silentServers, down.stream()).anyMatch(parts.subList(1, parts.size())::contains)
                 || (trouble.kind().equals("no-failover") && (lacksSpace || !down.isEmpty()));
     }

@@ -61,7 +61,8 @@ public record Reading(
         Opening head = new Opening(KIND, new TreeMap<>());
         List<Future<Reading>> answers = new ArrayList<>();
         // Platform threads, because virtual ones would queue behind the mail.
-try (var tasks = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name("reading").factory())) {
+        try (var tasks = Executors.newThreadPerTaskExecutor(
+                Thread.ofPlatform().daemon().name("reading").factory())) {
             processes.forEach(link -> answers.add(
                     tasks.submit(() -> MonitoringJson.read(link.call(head, new byte[0], deadline), Reading.class))));
         }

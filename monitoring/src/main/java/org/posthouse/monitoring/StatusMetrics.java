@@ -85,16 +85,25 @@ public final class StatusMetrics {
             if (lag >= 0) {
                 out.put(Metric.REPLICA_LAG_ENTRIES, lag, name, text(replica, "node"));
             }
-condition(replica, name, text(replica, "node"));
+            condition(replica, name, text(replica, "node"));
         }
     }
 
     private void condition(JsonNode replica, String... labels) {
         if (replica.has("catchUp")) {
             JsonNode catchUp = replica.get("catchUp");
-            out.put(Metric.REPLICA_CATCH_UP_REMAINING_BYTES, catchUp.path("bytesLeft").asLong(), labels);
-            out.put(Metric.REPLICA_CATCH_UP_BYTES_PER_SECOND, catchUp.path("bytesPerSecond").asLong(), labels);
-            out.put(Metric.REPLICA_SPACE_NEEDED_BYTES, catchUp.path("spaceNeeded").asLong(), labels);
+            out.put(
+                    Metric.REPLICA_CATCH_UP_REMAINING_BYTES,
+                    catchUp.path("bytesLeft").asLong(),
+                    labels);
+            out.put(
+                    Metric.REPLICA_CATCH_UP_BYTES_PER_SECOND,
+                    catchUp.path("bytesPerSecond").asLong(),
+                    labels);
+            out.put(
+                    Metric.REPLICA_SPACE_NEEDED_BYTES,
+                    catchUp.path("spaceNeeded").asLong(),
+                    labels);
             long seconds = catchUp.path("secondsLeft").asLong();
             if (seconds >= 0) {
                 out.put(Metric.REPLICA_CATCH_UP_REMAINING_SECONDS, seconds, labels);
@@ -104,7 +113,10 @@ condition(replica, name, text(replica, "node"));
             out.put(Metric.REPLICA_DIVERGED, 1, labels);
         }
         if (replica.has("scrub")) {
-            out.put(Metric.REPLICA_LAST_SCRUB_TIMESTAMP_SECONDS, replica.at("/scrub/lastPassMillis").asLong() / 1000, labels);
+            out.put(
+                    Metric.REPLICA_LAST_SCRUB_TIMESTAMP_SECONDS,
+                    replica.at("/scrub/lastPassMillis").asLong() / 1000,
+                    labels);
         }
     }
 

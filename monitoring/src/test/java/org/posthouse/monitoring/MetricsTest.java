@@ -48,8 +48,8 @@ final class MetricsTest {
                         "# TYPE posthouse_deliveries counter\n",
                         "posthouse_deliveries_total{process=\"n1\",result=\"sent\"} 5\n",
                         "posthouse_replica_up{server=\"vs1\",node=\"n2\"} 0\n",
-"posthouse_replica_catch_up_remaining_bytes{server=\"vs1\",node=\"n3\"} 600\n",
-"posthouse_replica_last_scrub_timestamp_seconds{server=\"vs1\",node=\"n1\"} 9\n",
+                        "posthouse_replica_catch_up_remaining_bytes{server=\"vs1\",node=\"n3\"} 600\n",
+                        "posthouse_replica_last_scrub_timestamp_seconds{server=\"vs1\",node=\"n1\"} 9\n",
                         "posthouse_front_end_up{front_end=\"f2\"} 0\n",
                         "posthouse_backup_last_success_timestamp_seconds 5\n");
     }
