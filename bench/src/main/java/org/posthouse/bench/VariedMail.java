@@ -24,7 +24,7 @@ public final class VariedMail {
             + " thanks new any up more one out let what when next week meeting need should also been which some get"
             + " just like see work order today attached report project team call review before after could still";
     private static final String[] SYLLABLES = ("re con in de pro ex com ter per al en or an ti ma lo ri ca si na ver"
-                    + " men tra ble port form spec duc gen lat struc pen mis sub ad est ing ed er ly tion ment ness ous")
+                    + " men tra ble port form spec duc gen lat struc pen mis sub ad est ing ed er ly tion ment ness")
             .split(" ");
     private static final int VOCABULARY = 30_000;
     private static final int DRAWS = 1 << 17;

@@ -129,7 +129,8 @@ final class SizeFailover {
               "#ids": {"resultOf": "1", "name": "Email/get", "path": "/list/*/threadId"}}, "2"],
             ["Email/get", {"accountId": "%1$s", "properties": ["threadId", "mailboxIds", "keywords", "from", "to",
               "subject", "receivedAt", "preview", "hasAttachment"],
-              "#ids": {"resultOf": "2", "name": "Thread/get", "path": "/list/*/emailIds"}}, "3"]""".formatted(account, inbox, PAGE));
+              "#ids": {"resultOf": "2", "name": "Thread/get", "path": "/list/*/emailIds"}}, "3"]
+            """.formatted(account, inbox, PAGE));
         if (answers.at("/3/1/list").size() < Math.min(PAGE, numbers.length)) {
             throw new IOException("the JMAP page is incomplete: " + answers);
         }
@@ -138,7 +139,8 @@ final class SizeFailover {
 
     private JsonNode call(String calls) throws IOException {
         String body = """
-                {"using": ["urn:ietf:params:jmap:core", "urn:ietf:params:jmap:mail"], "methodCalls": [%s]}""".formatted(calls);
+                {"using": ["urn:ietf:params:jmap:core", "urn:ietf:params:jmap:mail"], "methodCalls": [%s]}
+                """.formatted(calls);
         return send(HttpRequest.newBuilder(site.resolve("/jmap/api"))
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(body)))
