@@ -29,7 +29,7 @@ import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
 import org.posthouse.imap.ImapServer;
-import org.posthouse.imap.ImapSummaries;
+import org.posthouse.jmap.JmapSummaries;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
@@ -457,7 +457,7 @@ public final class NodeProcess {
     private static StoreSettings storeSettings() {
         String flushBytes = System.getenv(FLUSH_BYTES);
         StoreSettings settings =
-                StoreSettings.defaults().withUses(StoreSettings.USUAL).withSummaries(new ImapSummaries());
+                StoreSettings.defaults().withUses(StoreSettings.USUAL).withSummaries(new JmapSummaries());
         return flushBytes == null ? settings : settings.withFlushBytes(Long.parseLong(flushBytes));
     }
 
