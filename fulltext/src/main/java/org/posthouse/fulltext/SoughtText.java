@@ -28,11 +28,6 @@ public final class SoughtText {
         this.check = check;
     }
 
-    /// The same; the number of messages makes no difference.
-    public SoughtText(Needle needle, Optional<FullText> index, int messages, Runnable check) {
-        this(needle, index, check);
-    }
-
     /// How relevant a message is, up to 100: 0 if it does not contain the text.
     ///
     /// @param message opened only if it has to be read

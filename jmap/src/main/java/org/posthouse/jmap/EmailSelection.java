@@ -182,7 +182,7 @@ final class EmailSelection {
             throw StandardQuery.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
         }
         Needle needle = new Needle(term);
-        SoughtText sought = new SoughtText(needle, texts, index.emails().size(), () -> {});
+        SoughtText sought = new SoughtText(needle, texts, () -> {});
         Reading<Boolean> inHeader = message -> {
             for (String field : fields) {
                 if (needle.inField(message.headers(field), field) > 0) {
