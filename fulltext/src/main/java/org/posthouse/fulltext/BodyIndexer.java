@@ -105,10 +105,7 @@ final class BodyIndexer {
     /// It is tried again with the next sweep; whoever searches it is told then what is wrong.
     private Gathered unreadable(long body, Exception e) {
         if (told.size() < WARNINGS_MAX && told.add(body)) {
-            LOG.warn(
-                    "The message at {} cannot be read and is not in the text index yet: {}",
-                    bodies.whereabouts(body),
-                    e.toString());
+            LOG.warn("Body {} cannot be read for the text index, will retry: {}", body, e.toString());
         }
         return Gathered.UNREADABLE;
     }
