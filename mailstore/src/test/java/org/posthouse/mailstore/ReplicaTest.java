@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState.CheckpointFile;
+import org.posthouse.replication.SnapshotBuilder;
 
 /// Replicas after crashes, restarts and snapshots: the same log makes the same state, and every body is there.
 final class ReplicaTest {
@@ -99,6 +100,33 @@ final class ReplicaTest {
         one.close();
         two.close();
         three.close();
+    }
+
+    @Test
+    void entriesAndCompactionGoOnWhileACheckpointIsLinked() throws IOException {
+        StorageGroup one = group("one");
+        RecordingLog log = new RecordingLog(one);
+        Workload workload = new Workload(7, StoreService.openAlone(one, log));
+        workload.run(300);
+        Map<String, Integer> then = everything(one);
+        Position at = one.applied();
+        SnapshotBuilder files = new SnapshotBuilder(Files.createDirectory(folder.resolve("checkpoint")));
+
+        var pending = one.beginCheckpoint(files);
+        assertThat(files.folder()).isEmptyDirectory();
+        workload.run(600);
+        int oldest = one.segments().numbers().iterator().next();
+        one.segments().delete(oldest); // as compaction does
+        pending.finish();
+
+        assertThat(one.segments().file(oldest)).doesNotExist();
+        verify(files.folder(), files.finish());
+        StorageGroup two = group("two");
+        two.open();
+        two.restore(files.folder(), at);
+        assertThat(everything(two)).isEqualTo(then);
+        one.close();
+        two.close();
     }
 
     private static void verify(Path checkpoint, List<CheckpointFile> files) throws IOException {

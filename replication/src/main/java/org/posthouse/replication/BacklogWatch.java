@@ -74,18 +74,16 @@ final class BacklogWatch {
         return upToDate;
     }
 
-    /// Returns at once.
+    /// Returns at once. It takes no lock of the log's, which a hung disk may hold.
     ///
     /// @param transfer the one under way, or null
     void tick(long applied, Supplier<StateTransfer> transfer) {
-        if (!division.getRaftLog().isOpened()) {
-            return;
-        }
+
         boolean copying = transfer.get() != null;
         upToDate = !copying && (division.getInfo().isLeader() || applied >= earlierCommit);
         earlierCommit = leaderCommit;
         RaftPeerId leader = division.getInfo().getLeaderId();
-        long next = division.getRaftLog().getNextIndex();
+        long next = division.getRaftLog().getLastCommittedIndex() + 1;
         if (upToDate) {
             refusing = false;
             progress.done();

@@ -11,16 +11,18 @@
 /// 4. [SharedRpc]: one port for all groups. [Proposer], [GroupCommit]: the way in. [Membership]: who is in.
 /// 5. [SnapshotKeeper], [Snapshots], [SnapshotFetch]: snapshots. [LogInspector], [RaftMeta]: damage. [LeaderWatchdog]:
 /// a leader that hangs. [Recovery]: one member goes on alone. [WitnessKeeper]: a member without state.
+/// 6. [LogRetention], [BacklogWatch], [StateTransfer]: a member that is behind.
 ///
 /// ## On disk
 /// ```
 /// raft/<group>/member                        who this process is in the group, the members it was formed with
+/// raft/<group>/configuration                 our copy of raft-meta.conf, as of the newest snapshot
 /// raft/<group>/<uuid>/current/raft-meta      Ratis: term and vote
 /// raft/<group>/<uuid>/current/raft-meta.conf Ratis: the last applied configuration
 /// raft/<group>/<uuid>/current/log_<a>-<b>    Ratis: closed log files; log_inprogress_<a> is being written
 /// raft/<group>/snapshots/<index>-<term>/     whole snapshots: the replica's files and MANIFEST
 /// raft/<group>/snapshots/incoming/           a transfer under way, resumed after a restart
-/// raft/<group>/snapshots/making-<n>/         a checkpoint under way, deleted at the next start
+/// raft/<group>/snapshots/making-<n>/         a checkpoint under way or a recycled one, deleted after the next start
 /// raft/<group>/before-recovery/              Ratis' files of the group that this one is the successor of
 /// raft/<group>.quarantined-<n>/              a damaged group, set aside
 /// raft/warm-up/                              there for a second after a start
@@ -121,6 +123,8 @@
 /// - A snapshot that was installed, but not yet loaded when a leader with a longer log takes over, is never loaded (an
 ///   assertion fails at every request); [SnapshotKeeper] starts the server anew.
 /// - Leadership is refused to others, and entries are refused, while a transfer is under way; [Proposer] tries again.
+/// - A request's `leaderCommit` reaches only as far as its entries; the real one is among its commit infos.
+/// - Rejected entries, and the notice to install a snapshot, are resent without a pause; [EntrySender] slows both.
 /// - It counts the whole log that it finds as on disk, forced or not; [LogInspector] brings it there first.
 /// - On a full disk it leaves empty files in place of this member's vote and configuration; [RaftMeta] makes them
 ///   again.
