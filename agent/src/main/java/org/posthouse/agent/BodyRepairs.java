@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Bodies found damaged on one virtual server's replica here, by a reader or by the scrubber, are put right from
-/// another replica, one after the other. One that nobody could give is tried again when it is found again: the scrubber
-/// comes by every round.
+/// another replica, one after the other. One that nobody could give is tried again when it is found again: housekeeping
+/// reports it at growing intervals.
 final class BodyRepairs {
     private static final Logger LOG = LoggerFactory.getLogger(BodyRepairs.class);
     /// What is found beyond is found again.

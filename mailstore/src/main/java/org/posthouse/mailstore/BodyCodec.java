@@ -12,8 +12,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 
 /// Compresses pieces of bodies with zstd. Contexts are costly to create, so all threads share a pool of them.
 final class BodyCodec {
-    /// Up to this size, level 1 is half again as fast as level 3 and its output 2% larger. Above, it is up to 10%
-    // larger.
+    /// Up to this size, level 1 is 1.5 times as fast as level 3 and needs 2% more space; above, up to 10% more.
     private static final int SMALL_BYTES_MAX = 16 << 10;
 
     private static final int POOLED_MAX = 2 * Runtime.getRuntime().availableProcessors() + 2;

@@ -25,6 +25,7 @@ final class BodyRepair {
             if (row.length() != Files.size(file) || row.crc32c() != FileSums.crc32c(file)) {
                 throw new StoreException(Kind.REFUSED, "these are not the bytes of body " + bodyId);
             }
+            markDamaged(group, bodyId);
             Segments segments = group.segments();
             Segments.Writing to = segments.begin();
             List<Place> places = new ArrayList<>();
@@ -42,8 +43,19 @@ final class BodyRepair {
             segments.writtenUp(to.number);
             group.sync();
             commit(group, bodyId, places, Segments.closed(to));
+            group.index().flush(true); // The log cannot replay a repair.
         } finally {
             using.unlock();
+        }
+    }
+
+    /// The damage may have been found through another link to the files, as by a backup. Reading marks it here too.
+    private static void markDamaged(StorageGroup group, long bodyId) throws IOException {
+        List<SegmentRewrite.Piece> pieces = new ArrayList<>();
+        byte[] prefix = Keys.places(bodyId);
+        group.index().scan(prefix, prefix, (key, value) -> pieces.add(SegmentRewrite.Piece.of(key, value)));
+        for (SegmentRewrite.Piece piece : pieces) {
+            byte[] _ = piece.read(group.segments());
         }
     }
 
@@ -67,6 +79,7 @@ final class BodyRepair {
                 }
             }
             rows.writeLocal(Keys.segment(to.number()), new Rows.SegmentRow(to.length(), to.crc32c(), live).encode());
+            group.segments().rowChanged(to.number());
             group.writeLocal(rows);
         } finally {
             group.state.unlock();
@@ -78,6 +91,7 @@ final class BodyRepair {
             group.meta().segmentLive -= place.space();
             return;
         }
+        group.segments().rowChanged(place.segment());
         byte[] key = Keys.segment(place.segment());
         Rows.SegmentRow row = Rows.SegmentRow.decode(rows.get(key));
         rows.putLocal(key, new Rows.SegmentRow(row.length(), row.crc32c(), row.live() - place.space()).encode());

@@ -56,10 +56,19 @@ sealed interface Entry {
     /// Drops what is old enough.
     ///
     /// @param elapsedMillis what the owner's monotonic clock counted since its `Open`
-    /// @param recordsMillis how long expunged rows, exactly-once records and the like are kept
+    /// @param recordsMillis how long exactly-once records and the like are kept
     /// @param historyMillis how long expunge history is kept
     /// @param rowsMax rows dropped by this entry at most
-    record Expire(long timeMillis, Epoch epoch, long elapsedMillis, long recordsMillis, long historyMillis, int rowsMax)
+    /// @param expungedMillis for expunged messages and deleted mailboxes; `recordsMillis` before
+    ///     [Meta#LEVEL_OF_EXPUNGED_TERM]
+    record Expire(
+            long timeMillis,
+            Epoch epoch,
+            long elapsedMillis,
+            long recordsMillis,
+            long historyMillis,
+            int rowsMax,
+            long expungedMillis)
             implements Entry {}
 
     /// The storage group goes on in another Raft group, from one replica: a new generation begins, closed. Orders to
@@ -111,13 +120,14 @@ sealed interface Entry {
                         .blob(stage.bytes)
                         .done();
             case Act act -> encodeAct(act.timeMillis, act.epoch, act.command, act.action);
-            case Expire expire ->
-                epoch(begin(64, 5, expire.timeMillis), expire.epoch)
+            case Expire expire -> {
+                ByteWriter out = epoch(begin(64, 5, expire.timeMillis), expire.epoch)
                         .number(expire.elapsedMillis)
                         .number(expire.recordsMillis)
                         .number(expire.historyMillis)
-                        .number(expire.rowsMax)
-                        .done();
+                        .number(expire.rowsMax);
+                yield (expire.expungedMillis == expire.recordsMillis ? out : out.number(expire.expungedMillis)).done();
+            }
             case Recovered recovered -> begin(16, 7, recovered.timeMillis).done();
             case Raise raise ->
                 epoch(begin(32, 8, raise.timeMillis), raise.epoch)
@@ -140,12 +150,20 @@ sealed interface Entry {
             case 2 -> new Close(time, in.number());
             case 3 -> new Stage(time, epoch(in), in.fixed64(), in.number(), in.blob());
             case 4 -> act(time, in);
-            case 5 -> new Expire(time, epoch(in), in.number(), in.number(), in.number(), in.smallNumber());
+            case 5 -> expire(time, in);
             case 6 -> new Open(time, in.text(), in.number(), in.number());
             case 7 -> new Recovered(time);
             case 8 -> new Raise(time, epoch(in), in.smallNumber());
             default -> throw new IllegalArgumentException("a log entry of unknown kind " + kind);
         };
+    }
+
+    private static Expire expire(long time, ByteReader in) {
+        Epoch epoch = epoch(in);
+        long elapsed = in.number();
+        long records = in.number();
+        return new Expire(
+                time, epoch, elapsed, records, in.number(), in.smallNumber(), in.atEnd() ? records : in.number());
     }
 
     private static Epoch epoch(ByteReader in) {

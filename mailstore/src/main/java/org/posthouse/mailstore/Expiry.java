@@ -69,9 +69,13 @@ final class Expiry {
                 switch (kind) {
                     case HISTORY -> entry.historyMillis();
                     case UNHEARD -> 0;
+                    case GONE_MESSAGE, DEAD_MAILBOX -> entry.expungedMillis();
                     default -> entry.recordsMillis();
                 };
-        long before = work.meta.elapsedMillis - term - Limits.EXPIRE_STEP_MILLIS_MAX;
+        boolean atOnce = term == 0
+                && (kind == GONE_MESSAGE || kind == DEAD_MAILBOX)
+                && work.meta.level >= Meta.LEVEL_OF_EXPUNGED_TERM;
+        long before = atOnce ? Long.MAX_VALUE : work.meta.elapsedMillis - term - Limits.EXPIRE_STEP_MILLIS_MAX;
         List<Due> due = new ArrayList<>();
         byte[] prefix = Keys.queueOf(kind);
         work.index.scan(prefix, prefix, (key, value) -> {

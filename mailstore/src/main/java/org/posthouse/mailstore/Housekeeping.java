@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// What a storage group does beside its work: on the owner, `Expire` entries; on every replica, compaction, scrubbing
 /// and summaries. Driven by [#tick], which its caller calls about every second with its monotonic clock, and which
@@ -23,21 +24,37 @@ public final class Housekeeping implements AutoCloseable {
     private static final int EXPIRE_ROWS_MAX = 1000;
     private static final int EXPIRE_ENTRIES_MAX = 50;
     private static final Duration ROUND_MAX = Duration.ofMinutes(5);
+    private static final Duration EXPUNGED_ON_FULL_DISK = Duration.ofMinutes(10);
+    private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
     private static final int FAILURES_MAX = 5;
     private static final AtomicLong APPLIED_IN_PROCESS = new AtomicLong();
 
     /// How often and how long.
     ///
     /// @param expireEvery between two `Expire` entries; a minute at most counts well, two minutes are the limit
-    /// @param records how long expunged rows, records, staged bodies and rows of deleted mailboxes are kept
+    /// @param records how long records and staged bodies are kept
+    /// @param expunged how long sessions can still read expunged messages and those of deleted mailboxes
     /// @param history how long a client may stay away and still be told what was expunged
     /// @param compactEvery between two looks for garbage
-    /// @param scrubBytesPerSecond how fast everything is read
+    /// @param scrubBytesPerSecond the lowest rate of scrubbing; 0 turns it off
+    /// @param scrubPeriod the longest that a pass should take; zero for no limit
     public record Schedule(
-            Duration expireEvery, Duration records, Duration history, Duration compactEvery, long scrubBytesPerSecond) {
-        /// A minute, an hour, 30 days, 30 s, 1 MB.
+            Duration expireEvery,
+            Duration records,
+            Duration expunged,
+            Duration history,
+            Duration compactEvery,
+            long scrubBytesPerSecond,
+            Duration scrubPeriod) {
+        /// Unless the attendant's properties say otherwise.
         public static final Schedule DEFAULT = new Schedule(
-                Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofDays(30), Duration.ofSeconds(30), 1 << 20);
+                Duration.ofMinutes(1),
+                Duration.ofHours(1),
+                Duration.ofHours(1),
+                Duration.ofDays(30),
+                Duration.ofSeconds(30),
+                1 << 20,
+                Duration.ofDays(14));
     }
 
     private final StoreService store;
@@ -47,6 +64,8 @@ public final class Housekeeping implements AutoCloseable {
     private final BooleanSupplier processorsBusy;
     private final AtomicLong appliedByAll;
     private final Compaction compaction;
+    private final HousekeepingProgress progress;
+    private final SegmentRepair repair;
     private final Scrubber scrubber;
     private final Optional<Summarizer> summarizer;
     private final ExecutorService worker;
@@ -60,32 +79,46 @@ public final class Housekeeping implements AutoCloseable {
     private long epochNanos;
     private long expiredNanos;
     private long foldersNanos;
-    private long compactedNanos;
+    private long savedNanos;
+    private boolean moreToExpire;
+    private boolean crowded;
     private long scrubbedNanos;
     private boolean started;
     private long appliedBefore;
     private long appliedByAllBefore;
     private int yielded; // rounds in a row
 
-    /// For one virtual server's replica in this process.
+    /// For one virtual server's replica, regardless of the machine's load and disk.
     public Housekeeping(StoreService store) {
-        this(store, () -> false, new AtomicLong());
+        this(store, () -> false, new AtomicLong(), () -> CompactionBudget.Space.UNLIMITED);
     }
 
     /// The same where it shares the processors with mail, that of the process' other replicas too.
     public static Housekeeping besideMail(StoreService store) {
-        return new Housekeeping(store, Processors::busy, APPLIED_IN_PROCESS);
+        return new Housekeeping(
+                store,
+                Processors::busy,
+                APPLIED_IN_PROCESS,
+                () -> CompactionBudget.Space.of(store.group().folder()));
     }
 
     /// @param processorsBusy as [Processors#busy]
     /// @param appliedByAll to which each who shares the processors adds the entries that it has applied
-    Housekeeping(StoreService store, BooleanSupplier processorsBusy, AtomicLong appliedByAll) {
+    Housekeeping(
+            StoreService store,
+            BooleanSupplier processorsBusy,
+            AtomicLong appliedByAll,
+            Supplier<CompactionBudget.Space> disk) {
         this.store = store;
         this.processorsBusy = processorsBusy;
         this.appliedByAll = appliedByAll;
         this.group = store.group();
-        this.compaction = new Compaction(group);
-        this.scrubber = new Scrubber(group);
+        this.progress = new HousekeepingProgress(group.folder());
+        CompactionCandidates candidates = new CompactionCandidates(group, progress);
+        CompactionBudget budget = new CompactionBudget(disk, group.settings().reserveBytes());
+        this.compaction = new Compaction(group, candidates, budget);
+        this.repair = new SegmentRepair(group, budget);
+        this.scrubber = new Scrubber(group, progress, candidates::addLegacy);
         this.summarizer = group.settings().summaries().map(format -> new Summarizer(store, format));
         this.worker = Executors.newSingleThreadExecutor(Thread.ofPlatform()
                 .daemon()
@@ -156,24 +189,24 @@ public final class Housekeeping implements AutoCloseable {
     void work(long nowNanos, boolean expires) throws IOException {
         if (!started) {
             started = true;
-            compactedNanos = nowNanos;
+            savedNanos = nowNanos;
             scrubbedNanos = nowNanos;
         }
         Schedule now = schedule;
+        boolean yields = yields();
         expire(nowNanos, now, expires);
-        if (nowNanos - compactedNanos >= now.compactEvery.toNanos()) {
-            compactedNanos = nowNanos;
-            long freed = compaction.run();
-            if (freed > 0) {
-                StorageGroup.LOG.info("Freed {} kB of dead messages in {}.", freed >> 10, group.folder());
-            }
+        repair.round(nowNanos);
+        compaction.round(nowNanos, now.compactEvery, crowded);
+        if (nowNanos - savedNanos >= SAVE_EVERY.toNanos()) {
+            savedNanos = nowNanos;
+            progress.save();
         }
         long nanos = Math.min(nowNanos - scrubbedNanos, TimeUnit.SECONDS.toNanos(10));
         scrubbedNanos = nowNanos;
-        if (yields()) {
+        if (yields) {
             return;
         }
-        scrubber.scrub(now.scrubBytesPerSecond * nanos / TimeUnit.SECONDS.toNanos(1));
+        scrubber.round(now, TimeUnit.SECONDS.toMillis(store.wallSeconds()), Duration.ofNanos(nanos));
         if (store.hasRoom()) {
             summarizer.ifPresent(Summarizer::run);
         }
@@ -183,7 +216,7 @@ public final class Housekeeping implements AutoCloseable {
     private boolean yields() {
         long applied = group.applied().index();
         long byAll = appliedByAll.addAndGet(applied - appliedBefore);
-        boolean crowded = byAll != appliedByAllBefore && processorsBusy.getAsBoolean();
+        crowded = byAll != appliedByAllBefore && processorsBusy.getAsBoolean();
         appliedBefore = applied;
         appliedByAllBefore = byAll;
         yielded = crowded ? (yielded + 1) % Processors.SLOWER : 0;
@@ -200,9 +233,11 @@ public final class Housekeeping implements AutoCloseable {
             foldersNanos = nowNanos;
             return;
         }
-        if (!may || nowNanos - expiredNanos < by.expireEvery.toNanos()) {
+        boolean due = nowNanos - expiredNanos >= by.expireEvery.toNanos();
+        if (!may || !(due || (moreToExpire && yielded == 0))) {
             return;
         }
+        moreToExpire = false;
         if (nowNanos - foldersNanos >= by.expireEvery.toNanos()) {
             foldersNanos = nowNanos;
             for (Action.Remove old : PublicExpiry.due(store, store.wallSeconds())) {
@@ -212,25 +247,33 @@ public final class Housekeeping implements AutoCloseable {
         if (!anythingToExpire()) {
             return;
         }
-        expiredNanos = nowNanos;
-        for (Action.Purge purge : duePurges()) {
+        if (due) {
+            expiredNanos = nowNanos;
+        }
+        Retention kept = retention;
+        boolean full = kept.shortBytes() > 0 || !store.hasRoom();
+        Duration expunged =
+                full && by.expunged.compareTo(EXPUNGED_ON_FULL_DISK) > 0 ? EXPUNGED_ON_FULL_DISK : by.expunged;
+        // Rounds that work off a backlog must not purge for the same shortage again.
+        for (Action.Purge purge : duePurges(due ? kept : new Retention(kept.time(), kept.userBytes(), 0))) {
             Action.Done _ = store.execute(CommandId.NONE, purge, EXPIRE_TIMEOUT);
         }
         long elapsed = TimeUnit.NANOSECONDS.toMillis(nowNanos - epochNanos);
         for (int i = 0; i < EXPIRE_ENTRIES_MAX; i++) {
-            if (!store.expire(epoch, elapsed, by.records, by.history, EXPIRE_ROWS_MAX, EXPIRE_TIMEOUT)) {
+            if (!store.expire(epoch, elapsed, by.records, expunged, by.history, EXPIRE_ROWS_MAX, EXPIRE_TIMEOUT)) {
                 return;
             }
         }
+        moreToExpire = true;
     }
 
-    private List<Action.Purge> duePurges() {
+    private List<Action.Purge> duePurges(Retention kept) {
         boolean room = store.hasRoom();
         Lock using = group.use();
         try {
-            List<Action.Purge> due = (room ? retention : Retention.NONE)
+            List<Action.Purge> due = (room ? kept : Retention.NONE)
                     .due(group.index(), Meta.decode(group.index().get(Keys.META)).elapsedMillis);
-            if (!due.isEmpty() && (!room || retention.shortBytes() > 0)) {
+            if (!due.isEmpty() && (!room || kept.shortBytes() > 0)) {
                 StorageGroup.LOG.warn("Deleted mail in {} is purged early: a disk is nearly full.", group.folder());
             }
             return due;
@@ -253,17 +296,14 @@ public final class Housekeeping implements AutoCloseable {
         return scrubber.status();
     }
 
-    /// How many times the scrubber has read everything.
-    public long scrubRounds() {
-        return scrubber.rounds();
-    }
-
     /// Waits for the work under way, 30 s at most. Does not interrupt it: an interrupt closes files.
     @Override
     public void close() {
         worker.shutdown();
         try {
-            if (!worker.awaitTermination(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            if (worker.awaitTermination(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                progress.save();
+            } else {
                 StorageGroup.LOG.warn("Housekeeping of {} is still busy.", group.folder());
             }
         } catch (InterruptedException e) {

@@ -29,6 +29,9 @@ final class Meta {
     /// From this level on, bodies are compressed.
     static final int LEVEL_OF_COMPRESSION = 6;
 
+    /// From this level on, expunged messages may expire sooner than records.
+    static final int LEVEL_OF_EXPUNGED_TERM = 6;
+
     /// Set in the stored level from [#LEVEL_OF_COMPRESSION] on. Earlier releases ignore an unknown level and discard an
     /// index of an unknown format, but fail to open one whose level overflows an int.
     private static final long DOWNGRADE_GUARD = 1L << 32;

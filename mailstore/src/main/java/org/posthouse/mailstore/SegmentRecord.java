@@ -24,15 +24,10 @@ record SegmentRecord(long bodyId, long offset, int length, int storedLength, int
 
     /// The header that these bytes start with, or null if there is none.
     static SegmentRecord decode(byte[] bytes) {
-        return decode(bytes, 0);
-    }
-
-    /// The same at an offset.
-    static SegmentRecord decode(byte[] bytes, int at) {
-        if (bytes.length - at < HEADER_BYTES) {
+        if (bytes.length < HEADER_BYTES) {
             return null;
         }
-        ByteBuffer in = ByteBuffer.wrap(bytes, at, HEADER_BYTES);
+        ByteBuffer in = ByteBuffer.wrap(bytes);
         int magic = in.getInt();
         if (magic != MAGIC && magic != MAGIC_LEGACY) {
             return null;
@@ -43,7 +38,7 @@ record SegmentRecord(long bodyId, long offset, int length, int storedLength, int
         int offset = in.getInt();
         int length = in.getInt();
         int crc32c = in.getInt();
-        return in.getInt() == Hashes.crc32c(bytes, at, HEADER_BYTES - 4) && stored >= 0 && stored <= length
+        return in.getInt() == Hashes.crc32c(bytes, 0, HEADER_BYTES - 4) && stored >= 0 && stored <= length
                 ? new SegmentRecord(bodyId, offset, length, legacy ? length : stored, crc32c, legacy)
                 : null;
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -40,6 +41,8 @@ final class Segments implements Closeable {
     private final ReentrantLock filesLock = new ReentrantLock();
     private final LinkedHashMap<Integer, Reading> files = new LinkedHashMap<>(16, 0.75f, true); // under filesLock
     private final List<Integer> deferred = new ArrayList<>(); // under filesLock
+    private final Set<Integer> changedRows = ConcurrentHashMap.newKeySet();
+    private final DamagedSegments damaged;
     private int deferrals; // under filesLock
     private Writing open; // of the applying thread
 
@@ -80,6 +83,23 @@ final class Segments implements Closeable {
     Segments(Path folder) throws IOException {
         this.folder = folder;
         Files.createDirectories(folder);
+        damaged = new DamagedSegments(folder.resolveSibling(DamagedSegments.FILE));
+    }
+
+    /// Every read that fails adds its segment to these.
+    DamagedSegments damaged() {
+        return damaged;
+    }
+
+    /// Notes for [CompactionCandidates] that a segment's row is being written or deleted.
+    void rowChanged(int number) {
+        changedRows.add(number);
+    }
+
+    List<Integer> takeChangedRows() {
+        List<Integer> taken = List.copyOf(changedRows);
+        taken.forEach(changedRows::remove);
+        return taken;
     }
 
     Path file(int number) {
@@ -299,6 +319,7 @@ final class Segments implements Closeable {
 
     /// Says that a file is written no more: the next [#sync] lets go of it.
     void writtenUp(int number) {
+        rowChanged(number);
         syncLock.lock();
         try {
             unsynced.stream().filter(writing -> writing.number == number).forEach(writing -> writing.finished = true);
@@ -383,21 +404,38 @@ final class Segments implements Closeable {
 
     private byte[] readPinned(Rows.Place place, long bodyId, long offset) throws IOException {
         byte[] bytes = new byte[Math.toIntExact(place.space())];
-        if (!readFully(place.segment(), place.position(), ByteBuffer.wrap(bytes))) {
-            return null;
-        }
-        SegmentRecord record = SegmentRecord.verify(bytes);
+        SegmentRecord record = readFully(place.segment(), place.position(), ByteBuffer.wrap(bytes))
+                ? SegmentRecord.verify(bytes)
+                : null;
         boolean whole = record != null
                 && record.bodyId() == bodyId
                 && record.offset() == offset
                 && record.length() == place.length();
+        if (!whole) {
+            damaged.add(place.segment());
+        }
         return whole ? bytes : null;
     }
 
-    /// The header at a position of a pinned segment, or null if there is none.
+    /// The header of the record at a position, or null if it is damaged or the file is missing.
     SegmentRecord header(int number, long position) throws IOException {
-        byte[] header = new byte[SegmentRecord.HEADER_BYTES];
-        return readFully(number, position, ByteBuffer.wrap(header)) ? SegmentRecord.decode(header) : null;
+        try {
+            pin(number);
+        } catch (NoSuchFileException _) {
+            damaged.add(number);
+            return null;
+        }
+        try {
+            byte[] bytes = new byte[SegmentRecord.HEADER_BYTES];
+            SegmentRecord header =
+                    readFully(number, position, ByteBuffer.wrap(bytes)) ? SegmentRecord.decode(bytes) : null;
+            if (header == null) {
+                damaged.add(number);
+            }
+            return header;
+        } finally {
+            unpin(number);
+        }
     }
 
     private boolean readFully(int number, long position, ByteBuffer into) throws IOException {
@@ -415,7 +453,9 @@ final class Segments implements Closeable {
                 channel = channel(number);
                 continue;
             } catch (IOException e) {
-                StorageGroup.LOG.warn("Cannot read {} at {}: {}", file(number), at, e.getMessage());
+                if (!damaged.contains(number)) {
+                    StorageGroup.LOG.warn("Cannot read {} at {}: {}", file(number), at, e.getMessage());
+                }
                 return false;
             }
             if (count < 0) {

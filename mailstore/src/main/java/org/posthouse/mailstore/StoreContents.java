@@ -21,6 +21,11 @@ public record StoreContents(String name) implements SharedFolder.Contents {
         if (Files.isDirectory(index)) {
             index(index, taker);
         }
+        for (String file : List.of(HousekeepingProgress.FILE, DamagedSegments.FILE)) {
+            if (Files.exists(epoch.resolve(name).resolve(file))) {
+                taker.copy(name + "/" + file);
+            }
+        }
         Path segments = epoch.resolve(name).resolve("segments");
         List<String> bodies = Files.isDirectory(segments) ? names(segments, ".seg") : List.of();
         for (String segment : bodies) {

@@ -378,9 +378,22 @@ public final class StoreService implements MailStore {
     ///
     /// @return whether more is due
     boolean expire(
-            Epoch epoch, long elapsedMillis, Duration records, Duration history, int rowsMax, Duration deadline) {
+            Epoch epoch,
+            long elapsedMillis,
+            Duration records,
+            Duration expunged,
+            Duration history,
+            int rowsMax,
+            Duration deadline) {
+        Duration term = group.level() < Meta.LEVEL_OF_EXPUNGED_TERM ? records : expunged;
         Entry.Expire entry = new Entry.Expire(
-                wallMillis.getAsLong(), epoch, elapsedMillis, records.toMillis(), history.toMillis(), rowsMax);
+                wallMillis.getAsLong(),
+                epoch,
+                elapsedMillis,
+                records.toMillis(),
+                history.toMillis(),
+                rowsMax,
+                term.toMillis());
         return (long) propose(Entry.encode(entry), System.nanoTime() + deadline.toNanos()) != 0;
     }
 

@@ -86,7 +86,7 @@ final class StoredBody implements MailStore.Body {
     private static StoredBody tryOpen(StorageGroup group, long bodyId, Piece known) throws IOException {
         Lock using = group.use();
         try {
-            List<Piece> pieces = known == null ? pieces(group.index(), bodyId) : List.of(known);
+            List<Piece> pieces = known == null ? pieces(group, bodyId) : List.of(known);
             if (pieces.isEmpty()) {
                 throw new StoreException(Kind.GONE, "the message's bytes are not there any more");
             }
@@ -116,7 +116,8 @@ final class StoredBody implements MailStore.Body {
     }
 
     /// Most bodies have one piece, which two look-ups find; a walk over rows costs as much as ten.
-    private static List<Piece> pieces(Index index, long bodyId) {
+    private static List<Piece> pieces(StorageGroup group, long bodyId) {
+        Index index = group.index();
         byte[][] found = index.get(new byte[][] {Keys.body(bodyId), Keys.place(bodyId, 0)});
         Piece whole = whole(found[0], found[1]);
         if (whole != null) {
@@ -128,6 +129,13 @@ final class StoredBody implements MailStore.Body {
                 prefix,
                 prefix,
                 (key, value) -> pieces.add(new Piece(ByteBuffer.wrap(key).getLong(9), Rows.Place.decode(value))));
+        long placed = pieces.stream().mapToLong(piece -> piece.place.length()).sum();
+        boolean incomplete = found[0] != null
+                && (pieces.isEmpty() || placed != Rows.BodyRow.decode(found[0]).length());
+        if (incomplete && index.get(Keys.body(bodyId)) != null) { // Otherwise it expired just now.
+            group.settings().corrupt().accept(bodyId, "its bytes are missing");
+            throw new StoreException(Kind.CORRUPT, "the message is damaged on this replica");
+        }
         return pieces;
     }
 
@@ -145,7 +153,7 @@ final class StoredBody implements MailStore.Body {
         byte[] read = segments.read(wanted.place, bodyId, wanted.offset);
         if (read == null) {
             String where = "segment " + wanted.place.segment() + " at " + wanted.place.position();
-            group.settings().corrupt().accept(bodyId, "its checksum is wrong in " + where);
+            group.settings().corrupt().accept(bodyId, "it cannot be read from " + where);
             throw new StoreException(Kind.CORRUPT, "the message is damaged on this replica");
         }
         current = piece;

@@ -411,6 +411,7 @@ final class Work {
                 meta.segmentLive += change;
                 return;
             }
+            segments.rowChanged(segment);
             byte[] key = Keys.segment(segment);
             Rows.SegmentRow row = Rows.SegmentRow.decode(rows.get(key));
             rows.putLocal(key, new Rows.SegmentRow(row.length(), row.crc32c(), row.live() + change).encode());

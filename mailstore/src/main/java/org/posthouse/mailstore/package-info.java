@@ -7,6 +7,7 @@
 /// - `segments/00000001.seg` and so on: bodies, append-only, one record for each body (or each 256 kB piece of a
 ///   staged one) however many mailboxes hold it ([SegmentRecord]). At most one segment is open; a closed one
 ///   never changes.
+/// - `housekeeping`, `damaged-segments`: [HousekeepingProgress] and [DamagedSegments]; either may be missing.
 ///
 /// **Promises**: what was acknowledged is there after any crash, byte for byte; no index on disk points at a body
 /// that is not; one action is one entry, all or nothing; an action or a delivery repeated with its id happens

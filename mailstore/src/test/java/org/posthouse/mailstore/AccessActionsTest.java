@@ -230,7 +230,13 @@ final class AccessActionsTest {
         long hour = Duration.ofHours(1).toMillis();
         for (long elapsed = 60_000; elapsed < 2 * hour; elapsed += 60_000) {
             boolean _ = at.store.expire(
-                    at.store.enter(), elapsed, Duration.ofHours(1), Duration.ofDays(30), 1_000, Duration.ofSeconds(20));
+                    at.store.enter(),
+                    elapsed,
+                    Duration.ofHours(1),
+                    Duration.ofHours(1),
+                    Duration.ofDays(30),
+                    1_000,
+                    Duration.ofSeconds(20));
         }
         assertThat(at.group.index().any(Keys.ofMailbox(Keys.ANNOTATION, box))).isFalse();
         assertThat(at.group.index().any(Keys.ofMailbox(Keys.MAILBOX, box))).isFalse();

@@ -253,7 +253,9 @@ final class DeletedMailTest {
         housekeeping.retain(new Retention(KEPT, 2000, 1));
         minutes(2);
         assertThat(listed()).containsExactly("INBOX:c");
-        assertThat(bodies()).as("sessions may read them for an hour").isEqualTo(3);
+        assertThat(bodies()).as("sessions may read them for ten minutes").isEqualTo(3);
+        minutes(10);
+        assertThat(bodies()).isZero();
     }
 
     @Test

@@ -89,7 +89,7 @@ final class GateTest {
         byte[] late = Entry.encodeAct(5, mine, CommandId.NONE, new Action.Create(StoreFixture.USER, "late", ""));
         notOpen(() -> ApplyResult.decode(log.propose(late).join()));
         notOpen(() -> propose(new Entry.Stage(5, mine, 1, 0, new byte[1])));
-        notOpen(() -> propose(new Entry.Expire(5, mine, 1, 1, 1, 1)));
+        notOpen(() -> propose(new Entry.Expire(5, mine, 1, 1, 1, 1, 1)));
         assertThat(new Reads(group).mailboxes(StoreFixture.USER)).isEmpty();
     }
 

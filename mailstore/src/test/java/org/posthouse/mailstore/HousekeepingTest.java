@@ -31,7 +31,13 @@ import org.posthouse.testkit.Wait;
 /// Expiry, compaction, scrubbing, repair, and a full disk.
 final class HousekeepingTest {
     private static final Housekeeping.Schedule SCHEDULE = new Housekeeping.Schedule(
-            Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofHours(3), Duration.ofSeconds(30), 1 << 20);
+            Duration.ofMinutes(1),
+            Duration.ofHours(1),
+            Duration.ofHours(1),
+            Duration.ofHours(3),
+            Duration.ofSeconds(30),
+            1 << 20,
+            Duration.ZERO);
 
     @TempDir
     Path folder;
@@ -129,7 +135,13 @@ final class HousekeepingTest {
         rounds(3);
         assertThat(housekeeping.trouble(0)).isEmpty();
         housekeeping.follow(new Housekeeping.Schedule(
-                SCHEDULE.expireEvery(), SCHEDULE.records(), SCHEDULE.history(), null, 0)); // cannot be gone by
+                SCHEDULE.expireEvery(),
+                SCHEDULE.records(),
+                SCHEDULE.expunged(),
+                SCHEDULE.history(),
+                null,
+                0,
+                Duration.ZERO)); // cannot be gone by
         rounds(4);
         assertThat(housekeeping.trouble(0)).isEmpty();
         rounds(1);
@@ -291,7 +303,7 @@ final class HousekeepingTest {
         Path checkpoint = Files.createDirectory(folder.resolve("checkpoint"));
         at.group.checkpoint(checkpoint); // closes the segment
         minutes(3);
-        assertThat(housekeeping.scrubRounds()).isPositive();
+        assertThat(housekeeping.scrub().lastPassMillis()).isPositive();
         assertThat(corrupt).isEmpty();
         damageSecond();
         assertThatThrownBy(() -> at.store.bodies().open(damaged))

@@ -205,12 +205,15 @@ final class ReplicaTest {
         RecordingLog log = new RecordingLog(one);
         Workload workload = new Workload(seed, StoreService.openAlone(one, log));
         Random random = new Random(seed);
-        Compaction compaction = new Compaction(one);
+        Compaction compaction = new Compaction(
+                one,
+                new CompactionCandidates(one, new HousekeepingProgress(one.folder())),
+                new CompactionBudget(() -> CompactionBudget.Space.UNLIMITED, 0));
         int usedLive = 0;
         for (int round = 0; round < 5; round++) {
             workload.run(random.nextInt(80));
             if (random.nextInt(3) == 0) {
-                long _ = compaction.run();
+                boolean _ = compaction.batch();
             }
             workload.run(random.nextInt(20));
             String name = "crash" + round;

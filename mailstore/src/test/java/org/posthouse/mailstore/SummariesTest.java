@@ -138,7 +138,8 @@ final class SummariesTest {
             }
         }));
         AtomicLong appliedByAll = new AtomicLong();
-        try (Housekeeping housekeeping = new Housekeeping(at.store, () -> true, appliedByAll)) {
+        try (Housekeeping housekeeping =
+                new Housekeeping(at.store, () -> true, appliedByAll, () -> CompactionBudget.Space.UNLIMITED)) {
             long first = bodyOf(at.deliver("first"));
             for (int round = 1; round <= Processors.SLOWER; round++) {
                 assertThat(kept(first)).isNull();
@@ -212,6 +213,7 @@ final class SummariesTest {
             boolean _ = at.store.expire(
                     epoch,
                     minutes * 60_000L,
+                    java.time.Duration.ofHours(1),
                     java.time.Duration.ofHours(1),
                     java.time.Duration.ofDays(30),
                     1_000,

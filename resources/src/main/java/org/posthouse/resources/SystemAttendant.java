@@ -24,6 +24,11 @@ public final class SystemAttendant implements ResourceType<ServiceContext> {
     static final String EXPUNGE_HISTORY = "expunge-history";
     static final String COMPACT_EVERY = "compact-every";
     static final String SCRUB_RATE = "scrub-rate";
+    static final String SCRUB_DAYS = "scrub-days";
+    static final String EXPUNGED_MINUTES = "expunged-minutes";
+
+    /// Between two rounds of expiry if expunged messages are not kept at all.
+    private static final Duration EXPIRE_PROMPTLY = Duration.ofSeconds(5);
 
     private static final ResourceTypeFacts FACTS = new ResourceTypeFacts(
             TYPE,
@@ -49,6 +54,18 @@ public final class SystemAttendant implements ResourceType<ServiceContext> {
                                     "how many kB of each replica's bodies are read and checked a second, 0 for none",
                                     Long.toString(Schedule.DEFAULT.scrubBytesPerSecond() >> 10),
                                     "0|[1-9]\\d{0,5}")
+                            .changedAtOnce(),
+                    Property.optional(
+                                    SCRUB_DAYS,
+                                    "days in which all is checked, unless only scrub-rate is set; 0 for no limit",
+                                    Long.toString(Schedule.DEFAULT.scrubPeriod().toDays()),
+                                    "0|[1-9]\\d{0,2}")
+                            .changedAtOnce(),
+                    Property.optional(
+                                    EXPUNGED_MINUTES,
+                                    "minutes for which open sessions can still read an expunged message (0 to 60)",
+                                    Long.toString(Schedule.DEFAULT.expunged().toMinutes()),
+                                    "[1-5]?\\d|60")
                             .changedAtOnce()));
 
     @Override
@@ -71,12 +88,16 @@ public final class SystemAttendant implements ResourceType<ServiceContext> {
     /// How housekeeping is done, by an attendant's properties.
     static Schedule schedule(SortedMap<String, String> set) {
         SortedMap<String, String> properties = FACTS.completed(set);
+        Duration expunged = Duration.ofMinutes(Long.parseLong(properties.get(EXPUNGED_MINUTES)));
+        boolean fixedRate = set.containsKey(SCRUB_RATE) && !set.containsKey(SCRUB_DAYS);
         return new Schedule(
-                Schedule.DEFAULT.expireEvery(),
+                expunged.isZero() ? EXPIRE_PROMPTLY : Schedule.DEFAULT.expireEvery(),
                 Schedule.DEFAULT.records(),
+                expunged,
                 Duration.ofDays(Long.parseLong(properties.get(EXPUNGE_HISTORY))),
                 Duration.ofSeconds(Long.parseLong(properties.get(COMPACT_EVERY))),
-                Long.parseLong(properties.get(SCRUB_RATE)) << 10);
+                Long.parseLong(properties.get(SCRUB_RATE)) << 10,
+                fixedRate ? Duration.ZERO : Duration.ofDays(Long.parseLong(properties.get(SCRUB_DAYS))));
     }
 
     /// One virtual server's.

@@ -56,6 +56,12 @@ class SystemAttendantTest {
         assertThat(set.compactEvery()).isEqualTo(Duration.ofMinutes(10));
         assertThat(set.scrubBytesPerSecond()).isZero();
         assertThat(set.records()).isEqualTo(Schedule.DEFAULT.records());
+        assertThat(set.scrubPeriod()).as("a rate that is set alone stays fixed").isZero();
+        set = SystemAttendant.schedule(
+                new TreeMap<>(Map.of("scrub-rate", "9", "scrub-days", "7", "expunged-minutes", "0")));
+        assertThat(set.scrubPeriod()).isEqualTo(Duration.ofDays(7));
+        assertThat(set.expunged()).isZero();
+        assertThat(set.records()).isEqualTo(Schedule.DEFAULT.records());
     }
 
     @ParameterizedTest
@@ -67,6 +73,8 @@ class SystemAttendantTest {
         "compact-every, soon, false",
         "scrub-rate, 0, true",
         "scrub-rate, 999999, true",
+        "expunged-minutes, 60, true",
+        "expunged-minutes, 61, false",
         "scrub-rate, -1, false",
     })
     void aPropertyOutOfItsRangeIsRefused(String property, String value, boolean allowed) {

@@ -1,0 +1,79 @@
+package org.posthouse.mailstore;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.posthouse.replication.Durable;
+
+/// The positions of housekeeping's long passes, kept in a file across restarts. Without it they start over.
+final class HousekeepingProgress {
+    static final String FILE = "housekeeping";
+
+    long lastScrubMillis;
+    long scrubStartMillis;
+    /// The pass covers the segments below this number; 0 between passes.
+    int scrubEnd;
+    /// The first segment that is not verified yet.
+    int scrubSegment;
+    /// The first table of the index that is not verified yet.
+    long scrubTable;
+    /// The first segment that may start with an uncompressed record of an earlier level.
+    int legacySegment;
+
+    private final Path file;
+    private byte[] saved = encode();
+
+    HousekeepingProgress(Path folder) {
+        file = folder.resolve(FILE);
+        try {
+            if (Files.exists(file)) {
+                decode(new ByteReader(Files.readAllBytes(file)));
+            }
+        } catch (IOException | RuntimeException e) {
+            StorageGroup.LOG.warn("Cannot read {}, scrubbing starts over: {}", file, e.toString());
+        }
+    }
+
+    private void decode(ByteReader checked) throws IOException {
+        byte[] fields = checked.blob();
+        if (checked.fixed32() != Hashes.crc32c(fields)) {
+            throw new IOException("wrong checksum");
+        }
+        ByteReader in = new ByteReader(fields);
+        lastScrubMillis = in.number();
+        scrubStartMillis = in.number();
+        scrubEnd = in.smallNumber();
+        scrubSegment = in.smallNumber();
+        scrubTable = in.number();
+        legacySegment = in.smallNumber();
+        saved = fields;
+    }
+
+    private byte[] encode() {
+        ByteWriter out = new ByteWriter(48).number(lastScrubMillis).number(scrubStartMillis);
+        return out.number(scrubEnd)
+                .number(scrubSegment)
+                .number(scrubTable)
+                .number(legacySegment)
+                .done();
+    }
+
+    void save() {
+        byte[] fields = encode();
+        if (Arrays.equals(fields, saved)) {
+            return;
+        }
+        try {
+            Durable.write(
+                    file,
+                    new ByteWriter(64)
+                            .blob(fields)
+                            .fixed32(Hashes.crc32c(fields))
+                            .done());
+            saved = fields;
+        } catch (IOException e) {
+            StorageGroup.LOG.debug("cannot write {}, will retry", file, e); // The node reports a failing disk.
+        }
+    }
+}
