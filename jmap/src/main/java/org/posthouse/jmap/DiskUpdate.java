@@ -117,7 +117,7 @@ final class DiskUpdate {
         }
     }
 
-    /// A mailbox whose expunges the store has forgotten departs, and then comes back as a new one.
+    /// A mailbox that cannot be followed departs, and then comes back as a new one.
     private void matchMailboxes(long nowMillis) {
         List<DiskMailbox> emptied = batch.mailboxes.values().stream()
                 .filter(mailbox -> mailbox.departed() && mailbox.passUid == 0)
@@ -132,7 +132,7 @@ final class DiskUpdate {
         }
         for (DiskMailbox mailbox : batch.mailboxes.values()) {
             MailboxFeed feed = feeds.get(mailbox.id);
-            if (!mailbox.departed() && (feed == null || feed.historyFloor() >= mailbox.expungeModSeq)) {
+            if (!mailbox.departed() && (feed == null || !canFollow(mailbox, feed))) {
                 mailbox.departedMillis = Math.max(1, nowMillis);
                 mailbox.passUid = 1;
             }
@@ -143,6 +143,12 @@ final class DiskUpdate {
             mailbox.expungeModSeq = mailbox.goneAfter + 1;
             return mailbox;
         }));
+    }
+
+    /// Not if the store has forgotten expunges that the index lacks, or was replaced by an earlier state.
+    private static boolean canFollow(DiskMailbox mailbox, MailboxFeed feed) {
+        return feed.historyFloor() < mailbox.expungeModSeq
+                && mailbox.expungeModSeq <= feed.status().highestModSeq() + 1;
     }
 
     private void empty(DiskMailbox mailbox) {

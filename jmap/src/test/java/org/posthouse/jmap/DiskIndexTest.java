@@ -325,6 +325,22 @@ class DiskIndexTest extends WritingFixture {
     }
 
     @Test
+    void aMailboxThatIsAheadOfTheStoreIsIndexedAgain() throws IOException {
+        fill(ann, 9);
+        index(ann);
+        store.accountRows().update(ann.address(), snapshot -> {
+            DiskBatch batch = new DiskBatch(snapshot);
+            DiskMailbox inbox = batch.mailboxes.get(storeId("INBOX"));
+            inbox.modSeq++;
+            inbox.expungeModSeq++;
+            batch.write(DiskRows.Header.decode(snapshot.header()), false);
+            return true;
+        });
+        index(ann);
+        assertSameAnswers();
+    }
+
+    @Test
     void aDamagedBodyIsIndexedOnlyAfterItsRepair() {
         String id = ann.receive("Message-ID: <1@x>\n\n");
         MailStore damaged = new ForwardingStore(store) {
