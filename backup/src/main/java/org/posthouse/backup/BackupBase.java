@@ -1,7 +1,6 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ final class BackupBase {
     private long resumedBytes;
 
     /// @param packs is filled with the candidates for reuse
-    BackupBase(Repository repository, Repository.Catalog catalog, Instant now, PackTable packs) throws IOException {
+    BackupBase(Repository repository, Repository.Catalog catalog, PackTable packs) throws IOException {
         PackSet candidates = new PackSet();
         parent = catalog.points().isEmpty()
                 ? Optional.empty()
@@ -29,7 +28,7 @@ final class BackupBase {
                         packs.put(name, pack.using(0));
                     }
                 });
-        failedRuns = BackupCheckpoint.resumable(repository, catalog, now);
+        failedRuns = BackupCheckpoint.resumable(repository, catalog);
         for (var run : failedRuns.entrySet()) {
             for (int number = 1; number <= run.getValue(); number++) {
                 BackupCheckpoint checkpoint = repository

@@ -70,7 +70,7 @@ final class BackupRun implements Closeable {
         partial = new PackWriter(repository, id, BackupCheckpoint.FOLDER + "partial");
         packs = new PackTable(repository.temporary());
         try {
-            base = new BackupBase(repository, catalog, now, packs);
+            base = new BackupBase(repository, catalog, packs);
             catalog.retired().put(id, now.getEpochSecond());
             repository.write(catalog);
         } catch (IOException | RuntimeException e) {

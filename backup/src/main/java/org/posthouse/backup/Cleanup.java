@@ -30,7 +30,7 @@ final class Cleanup {
         if (due.isEmpty()) {
             return;
         }
-        due.removeAll(BackupCheckpoint.resumable(repository, catalog, now).keySet());
+        due.removeAll(BackupCheckpoint.resumable(repository, catalog).keySet());
         PackSet garbage = new PackSet();
         List<String> others = new ArrayList<>();
         for (String id : due) {

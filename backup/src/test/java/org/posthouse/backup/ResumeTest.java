@@ -114,6 +114,8 @@ class ResumeTest extends WithBackup {
         assertThat(mailPacks(failed)).isEqualTo(2);
         node.now = node.now.plus(Duration.ofDays(91));
         failAt("mail-1");
+        assertThat(mailPacks(failed)).isEqualTo(2);
+        failAt("mail-1");
         assertThat(backup.resolve("packs").resolve(failed)).doesNotExist();
     }
 

@@ -180,7 +180,7 @@ class ReleasedTest {
         assertThat(points).hasSize(2);
         assertThat(points.at("/1/messages")).isEqualTo(points.at("/0/messages"));
         // Only the queued message is stored again.
-        assertThat(mailPackSize(points.get(1))).isLessThan(mailPackSize(points.get(0)) / 2);
+        assertThat(mailPackSize(points.at("/1/id"))).isLessThan(mailPackSize(points.at("/0/id")) / 2);
         Typed.on(POSTHOUSE, folder.dir(), "backup drill").done();
         Typed.on(POSTHOUSE, folder.dir(), "backup check").done();
         assertApi(folder);
@@ -206,8 +206,28 @@ class ReleasedTest {
                 .contains("firm.talk", "talk@example.org", "author");
     }
 
+    @Test
+    void compressedBodiesOpenAndAnInterruptedBackupResumes() throws Exception {
+        String commit = "66c21729";
+        ClusterFolder folder = unpack(commit);
+        assertThat(segmentSizes(folder).values().stream().reduce(0L, Long::sum))
+                .as("segments of over 8 MB of mail")
+                .isBetween(1L, 1L << 20);
+        var _ = start(folder);
+        assertMail(commit);
+        assertJmap(commit);
+        Typed.on(POSTHOUSE, folder.dir(), "backup setup --to " + backupAndKey()).done();
+        JsonNode run = Reports.JSON.readTree(
+                Typed.on(POSTHOUSE, folder.dir(), "backup run --json").done());
+        assertThat(run.at("/notes/0").asText()).startsWith("Resumed");
+        assertThat(mailPackSize(run.get("point")))
+                .as("without the large message")
+                .isLessThan(10_000);
+        Typed.on(POSTHOUSE, folder.dir(), "backup drill --full").done();
+    }
+
     private long mailPackSize(JsonNode point) throws IOException {
-        return Files.size(top.resolve("backup/packs/" + point.get("id").asText() + "/mail-1.tar.gz.age"));
+        return Files.size(top.resolve("backup/packs/" + point.asText() + "/mail-1.tar.gz.age"));
     }
 
     private String backupAndKey() {
