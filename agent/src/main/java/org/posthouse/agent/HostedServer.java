@@ -238,7 +238,7 @@ final class HostedServer implements AutoCloseable {
             LOG.error("{}: {}; the coordinator is told, and the replica is made anew", name, e.getMessage());
         } catch (IOException | RuntimeException e) {
             failed = true;
-            LOG.error("{}: its replica here cannot be opened; it is made anew", name, e);
+            LOG.error("{}: cannot open its replica; will retry once the disk has room, or else refill it", name, e);
         }
     }
 
