@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             BadInput.class,
             FullDisk.class,
             SickDisks.class,
+            CatchUpCampaign.class,
             Machines.class,
             Soak.class,
             CheckHistory.class,

@@ -61,6 +61,7 @@ final class Release implements Callable<Integer> {
             "bad-input",
             "full-disk",
             "sick-disks",
+            "catch-up",
             "machines --minutes 60 --strict",
             "logins",
             "idle",

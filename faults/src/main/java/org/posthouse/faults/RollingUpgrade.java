@@ -1,13 +1,18 @@
 package org.posthouse.faults;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// Everything is started anew, one after the other, under load.
 @Command(
@@ -18,7 +23,14 @@ import picocli.CommandLine.Mixin;
                 + " another one then, and every acknowledged message there.")
 final class RollingUpgrade extends Campaign {
     private static final Duration CLIENTS_AFTER = Duration.ofSeconds(2);
-    private static final Duration GAP_MAX = Duration.ofSeconds(2);
+    static final Duration GAP_MAX = Duration.ofSeconds(2);
+
+    @Option(
+            names = "--from",
+            paramLabel = "FOLDER",
+            description = "Start three machines with the release in this built checkout or unpacked package instead,"
+                    + " and go on to 'upgrade --finish'. Replicas are copied between the releases on the way (root).")
+    private Path from;
 
     @Mixin
     private LoadOptions load;
@@ -34,7 +46,22 @@ final class RollingUpgrade extends Campaign {
     }
 
     @Override
+    Optional<String> missing() {
+        if (from == null) {
+            return super.missing();
+        }
+        if (!Files.isExecutable(from.resolve("posthouse"))) {
+            return Optional.of("there is no launcher " + from.resolve("posthouse"));
+        }
+        return MachineCluster.missing().or(() -> MachineCluster.Own.DISK.missing(parent()));
+    }
+
+    @Override
     void run() throws IOException {
+        if (from != null) {
+            new ReleaseUpgrade(this, from.toAbsolutePath()).run(load.pace());
+            return;
+        }
         RunningSample cluster = start(layout());
         Ledger ledger = new Ledger();
         Map<String, Long> before = pids(awaitSafe(cluster));

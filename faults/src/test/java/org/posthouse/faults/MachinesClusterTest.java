@@ -3,6 +3,7 @@ package org.posthouse.faults;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,5 +68,13 @@ class MachinesClusterTest {
         Optional<String> missing = MachineCluster.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
         ShortForm.alone("public-address --nodes 1 --rounds 1 --ways KILL".split(" "));
+    }
+
+    @Test
+    @Order(4)
+    void aCopySurvivesAShortDiskAFlippedBitAndTheLossOfEitherEnd() throws IOException {
+        Optional<String> missing = MachineCluster.missingDisks(Path.of("/tmp"));
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        ShortForm.alone("catch-up --rounds copy+short+flip+restart+failover --wait-seconds 2".split(" "));
     }
 }

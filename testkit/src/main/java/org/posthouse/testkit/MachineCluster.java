@@ -1,5 +1,6 @@
 package org.posthouse.testkit;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ public final class MachineCluster extends RunningCluster {
     private final List<Host> hosts = new ArrayList<>();
     private final List<Door> doors = new ArrayList<>();
     private String operator = "n1";
+    private Optional<String> upgradeTo = Optional.empty();
 
     /// @param basePort what is added to the ports of SMTP and IMAP
     private record Door(String address, int basePort) {}
@@ -138,9 +140,20 @@ public final class MachineCluster extends RunningCluster {
             Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own, MachineSize size)
             throws IOException {
         Path root = launcher().orElseThrow(() -> new IOException(missing().orElseThrow()));
-        Files.createDirectories(folder);
-        MachineCluster cluster =
-                new MachineCluster(root, folder.toRealPath(), nodes, virtualServers, frontEndsHere, own, size);
+        Path real = Files.createDirectories(folder).toRealPath();
+        return start(new MachineCluster(root, real, nodes, virtualServers, frontEndsHere, own, size));
+    }
+
+    /// Like [#start(Path, MachineSize)], with the launcher in another folder. Its nodes accept `upgrade --rolling` to
+    /// this release; the caller has to restart them when they exit.
+    public static MachineCluster startFrom(Path release, Path folder, MachineSize size) throws IOException {
+        Path real = Files.createDirectories(folder).toRealPath();
+        MachineCluster cluster = new MachineCluster(release, real, 3, 1, 1, Set.of(Own.DISK), size);
+        cluster.upgradeTo = launcher().map(here -> here.resolve("posthouse").toString());
+        return start(cluster);
+    }
+
+    private static MachineCluster start(MachineCluster cluster) throws IOException {
         cluster.endsWithThisProcess();
         try {
             cluster.make();
@@ -349,6 +362,7 @@ public final class MachineCluster extends RunningCluster {
         // RocksDB unpacks its library under a fixed name, so nodes that start together need a folder each.
         Path libraries = Files.createDirectories(folder.resolve(name + ".lib"));
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
+        upgradeTo.ifPresent(launcher -> builder.environment().put("POSTHOUSE_INSTALLED", launcher));
         running.put(name, builder.start().toHandle());
     }
 
@@ -380,10 +394,15 @@ public final class MachineCluster extends RunningCluster {
 
     /// Gives a dead node a new disk: it joins again under its name, and is started.
     public void rebuild(String node) throws IOException {
+        wipe(node);
+        startNode(node);
+    }
+
+    /// The same without starting it.
+    public void wipe(String node) throws IOException {
         delete(machine(node).resolve("node"));
         Files.deleteIfExists(machine(node).resolve("node.json"));
         join(node);
-        startNode(node);
     }
 
     /// Process id of a node.
@@ -556,27 +575,18 @@ public final class MachineCluster extends RunningCluster {
     void end() {
         hosts.forEach(Host::stop);
         running.values().forEach(ProcessHandle::destroyForcibly);
-        disks.values().forEach(MachineCluster::goOn);
+        disks.values().forEach(disk -> quietly(disk::goOn)); // Else its process could not end.
         running.values().forEach(process -> Processes.ended(process, ENDED_LIMIT));
-        disks.values().forEach(MachineCluster::unmount);
+        disks.values().forEach(disk -> quietly(disk::close));
         if (own.contains(Own.CLOCK)) {
             running.values().forEach(OwnClock::cleanUpAfter);
         }
         network.remove();
     }
 
-    /// Else its process could not end.
-    private static void goOn(LoopDisk disk) {
+    private static void quietly(Closeable step) {
         try {
-            disk.goOn();
-        } catch (IOException e) {
-            System.err.println("machines: " + e.getMessage());
-        }
-    }
-
-    private static void unmount(LoopDisk disk) {
-        try {
-            disk.close();
+            step.close();
         } catch (IOException e) {
             System.err.println("machines: " + e.getMessage());
         }

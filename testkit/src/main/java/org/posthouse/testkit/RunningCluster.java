@@ -51,7 +51,7 @@ public abstract class RunningCluster implements AutoCloseable {
         int run(PrintWriter out, PrintWriter errors, String... arguments);
     }
 
-    final Path root;
+    volatile Path root;
     final Path folder;
     private final Map<String, String> environment;
     private Optional<Thread> hook = Optional.empty();
@@ -69,6 +69,16 @@ public abstract class RunningCluster implements AutoCloseable {
     /// processor than a node does meanwhile.
     public static void runInside(Program program) {
         inside = program;
+    }
+
+    /// Null unless commands can run in this process: those of another release cannot.
+    private Program inside() {
+        return launcher().filter(root::equals).isPresent() ? inside : null;
+    }
+
+    /// From now on, commands and newly started processes use the launcher in this folder.
+    public final void install(Path release) {
+        root = release;
     }
 
     /// Why no cluster can be started here; empty if one can.
@@ -155,7 +165,7 @@ public abstract class RunningCluster implements AutoCloseable {
 
     final String run(Duration limit, List<String> arguments) throws IOException {
         List<String> line = new ArrayList<>(before());
-        Program program = inside;
+        Program program = inside();
         if (program != null && line.isEmpty() && STARTERS.stream().noneMatch(String.join(" ", arguments)::startsWith)) {
             return runInside(program, limit, arguments);
         }
@@ -195,8 +205,8 @@ public abstract class RunningCluster implements AutoCloseable {
     }
 
     /// Begins a command that ends later, where commands run in this process; gives what it has printed so far.
-    static Optional<Supplier<String>> begin(List<String> arguments) {
-        Program program = inside;
+    final Optional<Supplier<String>> begin(List<String> arguments) {
+        Program program = inside();
         if (program == null) {
             return Optional.empty();
         }

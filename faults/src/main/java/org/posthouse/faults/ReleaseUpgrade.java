@@ -1,0 +1,113 @@
+package org.posthouse.faults;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.posthouse.testkit.MachineCluster;
+import org.posthouse.testkit.RunningCluster;
+
+/// `faults upgrade --from`: three machines go from another release to this one. While releases are mixed, each has to
+/// fill a replica of the other.
+final class ReleaseUpgrade {
+    private static final Duration UPGRADE_LIMIT = Duration.ofMinutes(15);
+
+    /// More than one snapshot interval and the log kept behind it.
+    private static final int MISSED_MEGABYTES_MAX = 1_000;
+
+    private static final int BATCH_MEGABYTES = 10;
+
+    private final Campaign campaign;
+    private final Path earlier;
+    private final Path current = RunningCluster.launcher().orElseThrow();
+    private final MachineCluster cluster;
+    private final ThreeReplicas replicas;
+
+    /// Starts a cluster of the earlier release.
+    ReleaseUpgrade(Campaign campaign, Path earlier) throws IOException {
+        this.campaign = campaign;
+        this.earlier = earlier;
+        this.cluster = campaign.machines(folder -> MachineCluster.startFrom(earlier, folder, ThreeReplicas.SIZE));
+        this.replicas = new ThreeReplicas(campaign, cluster);
+    }
+
+    void run(Load.Pace pace) throws IOException {
+        CampaignReport report = campaign.report();
+        report.say("three nodes run %s", earlier);
+        if (cluster.command("settings", "list").contains("catch-up-log-megabytes")) {
+            var _ = cluster.command("settings", "set", "catch-up-log-megabytes=0");
+        }
+        cluster.install(current);
+        try (Load load = Load.start(cluster, campaign.ledger(), pace, campaign.seed())) {
+            fillNewFromOld();
+            fillOldFromNew();
+            long begun = System.nanoTime();
+            report.say("%s", restartNodes().strip());
+            long gap = load.longestGapNanos(begun);
+            report.goal(gap <= RollingUpgrade.GAP_MAX.toNanos(), "longest time without a write %.0f ms", gap / 1e6);
+            cluster.kill("f1");
+            cluster.startFrontEnd("f1");
+            campaign.awaitSafe(cluster);
+            report.say(
+                    "%s", cluster.command(UPGRADE_LIMIT, "upgrade", "--finish").strip());
+            report.expect(
+                    load.next(ReplicaProbe.SERVER, System.nanoTime(), Campaign.SAFE_LIMIT)
+                            .isPresent(),
+                    "mail is accepted after the upgrade");
+            replicas.send(BATCH_MEGABYTES);
+            load.stop();
+            report.say("refusals: %s", load.refusals());
+        }
+        for (ReplicaProbe replica : replicas.all()) {
+            replicas.expectReadable(replica);
+        }
+        Ledger.Verdict verdict = campaign.expectKept(cluster, campaign.ledger());
+        report.expect(verdict.sent(Ledger.Outcome.REFUSED_FOR_GOOD) == 0, "no message was refused with 5xx");
+        campaign.expectDigestsAgree(cluster);
+    }
+
+    private void fillNewFromOld() throws IOException {
+        replicas.moveTo(replicas.on("n1"));
+        cluster.kill("n3");
+        long index = replicas.owner().appliedIndex();
+        int missed = 0;
+        for (; replicas.owner().logStart() <= index + 1; missed += BATCH_MEGABYTES) {
+            if (missed >= MISSED_MEGABYTES_MAX) {
+                throw new IOException("the owner has not purged its log after " + missed + " MB");
+            }
+            replicas.send(BATCH_MEGABYTES);
+        }
+        campaign.report().say("n3 missed %d MB and is behind the log; it returns with this release", missed);
+        cluster.startNode("n3");
+        replicas.moveTo(replicas.on("n3"));
+        campaign.report().say("n3 has caught up and is the owner");
+    }
+
+    private void fillOldFromNew() throws IOException {
+        replicas.send(BATCH_MEGABYTES); // so that the snapshot is one that this release made
+        cluster.kill("n2");
+        cluster.install(earlier);
+        cluster.rebuild("n2");
+        cluster.install(current);
+        replicas.moveTo(replicas.on("n2"));
+        campaign.report().say("n2 was wiped and refilled with the earlier release, and is the owner");
+    }
+
+    /// Runs `upgrade --rolling` and, like a service manager, starts each node that exits.
+    private String restartNodes() throws IOException {
+        FutureTask<String> upgrade = new FutureTask<>(() -> cluster.command(UPGRADE_LIMIT, "upgrade", "--rolling"));
+        Thread.ofVirtual().name("upgrade").start(upgrade);
+        while (!upgrade.isDone()) {
+            for (ReplicaProbe replica : replicas.all()) {
+                if (cluster.ended(replica.node(), Duration.ofMillis(100))) {
+                    cluster.startNode(replica.node());
+                }
+            }
+        }
+        if (upgrade.state() == Future.State.FAILED) {
+            throw new IOException(upgrade.exceptionNow());
+        }
+        return upgrade.resultNow();
+    }
+}
