@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -307,7 +308,7 @@ public final class MailServices {
 
     /// The text index of a virtual server, which its IMAP keeps.
     Optional<FullText> texts(String virtualServer) {
-        return Optional.ofNullable(imap.get(virtualServer)).flatMap(resource -> resource.texts);
+        return Optional.ofNullable(imap.get(virtualServer)).map(resource -> resource.texts);
     }
 
     /// By which all passwords are checked on this node.
@@ -403,41 +404,49 @@ public final class MailServices {
         return List.of(number);
     }
 
-    /// The text index of a virtual server, or what is left of one deleted if there is to be none.
-    private Optional<FullText> fullText(ServiceContext context) throws IOException {
+    /// The text index of a virtual server; what is left of one is deleted if there is to be none.
+    private FullText fullText(ServiceContext context, BooleanSupplier online) throws IOException {
         Path folder = texts.resolve(context.virtualServer());
-        if (context.properties().get(FULL_TEXT).equals("on")) {
-            return Optional.of(
-                    new FullText(context.virtualServer(), folder, context.store(), () -> replicaRemoved(context)));
+        if (indexOff(context.properties())) {
+            FullText.delete(folder);
         }
-        FullText.delete(folder);
-        return Optional.empty();
+        return new FullText(
+                context.virtualServer(), folder, context.store(), () -> indexUnwanted(context, online.getAsBoolean()));
     }
 
-    /// The folder is checked too, because a node that is starting may have an old image.
-    private boolean replicaRemoved(ServiceContext context) {
+    /// A resource gets new properties only when it comes online, so a standby takes them from the image.
+    private boolean indexUnwanted(ServiceContext context, boolean online) {
         VirtualServer server = image.get().virtualServers().get(context.virtualServer());
-        return server != null
-                && server.shared().isEmpty()
+        if (online || server == null) {
+            return indexOff(context.properties());
+        }
+        boolean replicaRemoved = server.shared().isEmpty()
                 && !server.replicas().on(context.node())
                 && Files.notExists(texts.resolveSibling("store").resolve(context.virtualServer()));
+        return replicaRemoved
+                || server.resources().values().stream()
+                        .anyMatch(each -> each.type().equals("imap") && indexOff(each.properties()));
+    }
+
+    private static boolean indexOff(Map<String, String> properties) {
+        return "off".equals(properties.get(FULL_TEXT));
     }
 
     /// IMAP of one virtual server.
     private final class ImapResource extends Mail {
         private final ServiceContext context;
-        private final Optional<FullText> texts;
+        private final FullText texts;
         private final ImapServer server;
         private final Future<?> reviews;
 
         ImapResource(ServiceContext context) throws IOException {
             super(context, "imap", "* OK ");
             this.context = context;
-            texts = fullText(context);
+            texts = fullText(context, this::looksAlive);
             ImapSettings usual = imapSettings(context.virtualServer(), sharing(context));
             ImapSettings settings = usual.capabilities(
                     usual.capabilities().with(context.properties().getOrDefault(CAPABILITIES, "")));
-            server = new ImapServer(texts.map(settings::fullText).orElse(settings));
+            server = new ImapServer(settings.fullText(texts));
             for (int port : ports(context, PORT)) {
                 listen(new Door(port, false, ImapServer::farewell, client -> server.serve(client, login())));
             }
@@ -445,7 +454,7 @@ public final class MailServices {
                 listen(new Door(port, true, ImapServer::farewell, client -> server.serve(client, login())));
             }
             reviews = REVIEWS.scheduleWithFixedDelay(server::review, 1, 1, TimeUnit.SECONDS);
-            texts.ifPresent(FullText::begin);
+            texts.begin();
         }
 
         Login login() {
@@ -463,7 +472,7 @@ public final class MailServices {
             imap.remove(context.virtualServer(), this);
             reviews.cancel(false);
             super.close();
-            texts.ifPresent(FullText::close);
+            texts.close();
         }
     }
 

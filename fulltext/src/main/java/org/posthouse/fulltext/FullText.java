@@ -42,7 +42,7 @@ public final class FullText implements AutoCloseable {
     private final String name;
     private final Path folder;
     private final Bodies bodies;
-    private final BooleanSupplier obsolete;
+    private final BooleanSupplier unwanted;
     private final IndexSpace space;
     private final Duration gathering;
     private final Duration startDelay;
@@ -70,9 +70,9 @@ public final class FullText implements AutoCloseable {
         this(name, folder, store, () -> false);
     }
 
-    /// @param obsolete asked while there is no replica: whether it is gone for good, so that the index is deleted
-    public FullText(String name, Path folder, MailStore store, BooleanSupplier obsolete) {
-        this(name, folder, store.bodies(), obsolete, IndexSpace.of(folder), GATHERING, START_DELAY);
+    /// @param unwanted asked about once a second: whether this node is to have no index, which is then deleted
+    public FullText(String name, Path folder, MailStore store, BooleanSupplier unwanted) {
+        this(name, folder, store.bodies(), unwanted, IndexSpace.of(folder), GATHERING, START_DELAY);
     }
 
     /// @param gathering how long it waits for more after something was applied
@@ -85,14 +85,14 @@ public final class FullText implements AutoCloseable {
             String name,
             Path folder,
             Bodies bodies,
-            BooleanSupplier obsolete,
+            BooleanSupplier unwanted,
             IndexSpace space,
             Duration gathering,
             Duration startDelay) {
         this.name = name;
         this.folder = folder;
         this.bodies = bodies;
-        this.obsolete = obsolete;
+        this.unwanted = unwanted;
         this.space = space;
         this.gathering = gathering;
         this.startDelay = startDelay;
@@ -219,16 +219,13 @@ public final class FullText implements AutoCloseable {
     private void run() {
         while (!closed) {
             try {
-                if (hasReplica()) {
+                if (unwanted.getAsBoolean()) {
+                    discard();
+                } else if (hasReplica()) {
                     rest(startDelay);
                     keep();
-                } else {
-                    if (Files.exists(folder) && obsolete.getAsBoolean()) {
-                        LOG.info("{}: deleting the text index, this node no longer has a replica", name);
-                        TextIndex.delete(folder);
-                    }
-                    rest(TRY_AGAIN_AFTER);
                 }
+                rest(TRY_AGAIN_AFTER);
             } catch (StoreException e) {
                 LOG.debug("{}: the text index waits for the store: {}", name, e.getMessage());
                 rest(TRY_AGAIN_AFTER);
@@ -239,6 +236,16 @@ public final class FullText implements AutoCloseable {
                 failed(e);
             } catch (InternalError | AssertionError e) { // as above
                 failed(e);
+            }
+        }
+    }
+
+    private void discard() throws IOException {
+        if (Files.exists(folder)) {
+            rest(startDelay); // A node that is starting may still be replaying old settings.
+            if (!closed && unwanted.getAsBoolean()) {
+                LOG.info("{}: deleting the text index, which is no longer needed on this node", name);
+                TextIndex.delete(folder);
             }
         }
     }
@@ -282,7 +289,7 @@ public final class FullText implements AutoCloseable {
     }
 
     private void keep() throws IOException {
-        if (closed || !hasReplica()) {
+        if (closed || unwanted.getAsBoolean() || !hasReplica()) {
             return;
         }
         damage = null;
@@ -300,7 +307,7 @@ public final class FullText implements AutoCloseable {
     private void follow(TextIndex index, TextKeeper keeper) throws IOException {
         long commitNanos = System.nanoTime() + COMMIT_EVERY.toNanos();
         long newsAt = 0; // bodies added
-        while (!closed) {
+        while (!closed && !unwanted.getAsBoolean()) {
             keeper.requireOpen();
             if (damage != null) {
                 throw new IOException("a search has failed", damage);

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,18 +131,26 @@ class FullTextTest {
     }
 
     @Test
-    void itIsDeletedWhenTheReplicaIsGoneForGood() throws Exception {
-        IndexedStore.open(texts).close();
-        at.store.group().close();
-        CountDownLatch asked = new CountDownLatch(1);
-        try (FullText index = new FullText("test", texts, at.store, () -> {
-            asked.countDown();
-            return true;
-        })) {
+    void itIsDeletedWhileUnwantedAndRebuiltAfterwards() throws Exception {
+        AtomicBoolean off = new AtomicBoolean();
+        CountDownLatch deleted = new CountDownLatch(1);
+        BooleanSupplier unwanted = () -> {
+            if (off.get() && Files.notExists(texts)) {
+                deleted.countDown();
+            }
+            return off.get();
+        };
+        try (var index = new FullText(
+                "test", texts, at.store.bodies(), unwanted, IndexedStore.ROOMY, Duration.ZERO, Duration.ZERO)) {
             index.begin();
-            assertThat(asked.await(1, TimeUnit.MINUTES)).isTrue();
+            IndexedStore.awaitCaughtUp(index);
+            off.set(true);
+            assertThat(deleted.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(known(index, "quick", 1)).isEqualTo(Matches.UNKNOWN);
+            off.set(false);
+            IndexedStore.awaitCaughtUp(index);
+            assertThat(known(index, "quick", 1)).isEqualTo(100);
         }
-        assertThat(texts).doesNotExist();
     }
 
     @Test
