@@ -27,7 +27,7 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecks.class);
     private static final long ROUND_MILLIS = 5_000;
-    private static final int ROUNDS_PER_REPAIR = 60;
+    private static final int ROUNDS_PER_REPAIR = 6;
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
 
     private final Links links;
@@ -75,13 +75,13 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
     }
 
     private void clearUp(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
-        boolean copied = group.beingReplaced();
+
         group.workingCopy().discard(server.divergences().pending());
         if (!group.beingReplaced()
                 && !server.divergences().isOutvoted(member.self().incarnation())) {
             server.divergences().resolved();
         }
-        if (copied || rounds % ROUNDS_PER_REPAIR == 0) {
+        if (rounds % ROUNDS_PER_REPAIR == 0) {
             MissingBodies.requestRepair(group);
         }
     }

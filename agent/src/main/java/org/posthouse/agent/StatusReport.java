@@ -178,7 +178,7 @@ public record StatusReport(
     /// @param keptEntries of a witness: entries in its log, mail among them; -1 if not known, or for others
     /// @param note `""`, or what is to be known besides
     /// @param catchUp empty unless it is catching up; this and the next two are also empty if its node does not
-    // answer
+    ///     answer
     public record ReplicaStatus(
             String node,
             int incarnation,

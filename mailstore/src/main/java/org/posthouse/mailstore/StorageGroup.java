@@ -462,6 +462,7 @@ public final class StorageGroup implements ReplicatedState {
             life.writeLock().unlock();
         }
         watchers.wakeAll();
+        workingCopy.installed();
     }
 
     /// A body as this replica has it, whoever owns the virtual server: for the repair of another replica.

@@ -151,6 +151,13 @@ public final class WorkingCopy {
         }
     }
 
+    /// The replica was restored from a snapshot, so it is a better base for the next copy than the last copy is.
+    void installed() throws IOException {
+        if (Files.exists(folder.resolve(COPY))) {
+            discard(Optional.empty());
+        }
+    }
+
     /// With the replica; a copy under way fails.
     void close() {
         lock.lock();

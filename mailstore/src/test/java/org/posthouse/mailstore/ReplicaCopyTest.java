@@ -176,7 +176,7 @@ final class ReplicaCopyTest {
         Position position = new ReplicaCopy(to, from, peers, new StateTransfer(progress, () -> true))
                 .run(new SnapshotBuilder(snapshot), setAside);
         to.restore(snapshot, position);
-        to.workingCopy().discard(setAside);
+        assertThat(to.beingReplaced()).isFalse();
     }
 
     private void assertEqualToLeader(StorageGroup replica) {
