@@ -27,12 +27,12 @@ import org.posthouse.testkit.RunningCluster;
 final class SizeCluster {
     static final List<String> NODES = List.of("n1", "n2", "n3");
 
-    /// The heap of a machine with 8 GB. Nodes warm up sooner than usual, since each failover waits for that. They
-    /// keep their priority, or they would starve the clients and the delay line that measure them.
-    static final String JAVA_OPTIONS = "-Xmx2g -Dposthouse.warm-up.after=3 -Dposthouse.priority.keep=true";
+    /// The heap of a machine with 8 GB. Nodes keep their priority, or they would starve the clients and the
+    /// delay line that measure them.
+    static final String JAVA_OPTIONS = "-Xmx2g -Dposthouse.priority.keep=true";
 
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration WARM_LIMIT = Duration.ofSeconds(40);
+    private static final Duration WARM_LIMIT = Duration.ofSeconds(60);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(8);
     private static final int QUIET_CPU_MILLIS = 400;
 

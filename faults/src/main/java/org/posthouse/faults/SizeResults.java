@@ -63,6 +63,9 @@ final class SizeResults {
         /// NaN stands for a figure that was not measured.
         String verdict(double smaller, double larger) {
             String otherwise = Double.isNaN(smaller + larger) ? "not measured" : "met";
+            if (goal != Goal.GROWTH && Double.isNaN(smaller) != Double.isNaN(larger)) {
+                otherwise = "met at one size";
+            }
             return switch (goal) {
                 case NONE -> "";
                 case AT_MOST -> smaller > limit || larger > limit ? "missed" : otherwise;

@@ -24,7 +24,7 @@ class SizeBenchTest {
     @ParameterizedTest
     @CsvSource({
         "FAILOVER, NaN, 100, not measured",
-        "SPACE, 40, NaN, not measured",
+        "SPACE, 40, NaN, met at one size",
         "SPACE, 34, NaN, missed",
         "SPACE, 35, 35, met",
         "FAILOVER, 100, 151, missed",
