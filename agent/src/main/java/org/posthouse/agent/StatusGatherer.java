@@ -342,7 +342,12 @@ final class StatusGatherer {
                     .filter(found -> found.incarnation() == replica.incarnation());
             long applied = membership.map(Facts.Membership::applied).orElse(-1L);
             Optional<String> digest = common.flatMap(index -> digest(server, answers, replica.node(), index));
+            // During a refill the lost incarnation is listed too.
+            boolean newest = server.replicas().replicas().stream()
+                    .noneMatch(other ->
+                            other.node().equals(replica.node()) && other.incarnation() > replica.incarnation());
             Optional<ReplicaCondition> condition = Optional.ofNullable(answers.get(replica.node()))
+                    .filter(_ -> newest)
                     .map(answer -> answer.conditions().get(server.name()));
             replicas.add(new ReplicaStatus(
                     replica.node(),

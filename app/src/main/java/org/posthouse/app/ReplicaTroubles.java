@@ -33,7 +33,7 @@ public final class ReplicaTroubles {
                             refilling,
                             replica.at("/divergence/setAside").asText()));
                 }
-                if (replica.path("role").asText().equals("failed") && !refilling && !replica.has("catchUp")) {
+                if (replica.path("role").asText().equals("failed") && !beingFilled(server, node)) {
                     all.add(failed(name, node));
                 }
             }
@@ -53,6 +53,15 @@ public final class ReplicaTroubles {
                                 .convertValue(replica.get("catchUp"), CatchUpStatus.class)
                                 .text())
                 .toList();
+    }
+
+    /// Looks at all incarnations on the node: a failed one stays listed while its successor is filled.
+    private static boolean beingFilled(JsonNode server, String node) {
+        return server.path("replicas")
+                .valueStream()
+                .filter(replica -> replica.path("node").asText().equals(node))
+                .anyMatch(replica -> replica.has("catchUp")
+                        || replica.at("/divergence/stage").asText().equals("refilling"));
     }
 
     static boolean waitsForSpace(JsonNode server) {

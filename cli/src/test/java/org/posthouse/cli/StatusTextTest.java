@@ -91,7 +91,8 @@ class StatusTextTest {
         JsonNode status = status(
                 CATCHING_UP,
                 REPLICA + "catchUp/spaceNeeded=3000000000",
-                REPLICA + "role=\"failed\"",
+                "/virtualServers/0/replicas/2/node=\"n2\"",
+                "/virtualServers/0/replicas/2/role=\"failed\"",
                 "/virtualServers/0/survivesOwnerLoss=false");
         status.withArrayProperty("virtualServers")
                 .add(status.at("/virtualServers/0").<ObjectNode>deepCopy().put("name", "vs2"));
