@@ -46,7 +46,6 @@ import org.posthouse.replication.RaftLimits;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
-import org.shredzone.acme4j.connector.Resource;
 
 /// A whole cluster in one process: real Ratis, real links with TLS, real stores; a service that only notes where it
 /// is online.

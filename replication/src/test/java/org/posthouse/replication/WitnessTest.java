@@ -189,7 +189,9 @@ class WitnessTest {
             change(owner, owner.as(Member.Role.VOTER, 1), heir.as(Member.Role.VOTER, 1), old(lost), witness.listener());
             Wait.until("it to be filled", () -> witness.member.view().applied().index() > position.index() + 100);
             assertThat(witness.member.view().logStartIndex()).isEqualTo(position.index() + 1);
-            assertThat(written()).as("a mark, no state").containsExactly("MANIFEST", "in_use.lock", "member");
+            assertThat(written())
+                    .as("a mark, no state")
+                    .containsExactly("MANIFEST", "configuration", "in_use.lock", "member");
             change(owner, owner.as(Member.Role.VOTER, 1), heir.as(Member.Role.VOTER, 1), witness.voter());
 
             // What it holds is enough for either to go on with it.
