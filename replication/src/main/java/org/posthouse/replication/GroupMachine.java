@@ -416,8 +416,8 @@ final class GroupMachine extends BaseStateMachine {
     }
 
     /// Makes a checkpoint on the caller's thread. Ratis 3.3.0 refuses to call [#takeSnapshot] in a member that has
-    /// joined and has no vote yet; but without a snapshot such a one gets no vote once the leader has purged its
-    // log.
+    /// joined and has no vote yet; but without a snapshot such a one gets no vote once the leader has purged
+    /// its log.
     void checkpointBetweenEntries() throws IOException {
         applying.lock();
         try {

@@ -112,7 +112,11 @@ final class SnapshotKeeper implements Keeper {
         // In a small store the log would otherwise take a large part of the disk.
         boolean logIsLarge = bytes.get() > Math.max(limits.snapshots().bytes() / 16, snapshots.newestBytes() / 50)
                 && snapshots.age().compareTo(SMALL_STORE_AGE) > 0;
+        // A backlog arrives faster than it is applied, and takes room twice until it is purged.
+        boolean backlogApplied =
+                !backlog.upToDate() && bytes.get() >= limits.snapshots().bytes() / 4;
         boolean due = logIsLarge
+                || backlogApplied
                 || replica.wantsSnapshot()
                 || entries.get() >= limits.snapshots().entries() * share
                 || bytes.get() >= limits.snapshots().bytes() * share
@@ -172,10 +176,11 @@ final class SnapshotKeeper implements Keeper {
         if (running == null) {
             throw new IOException("the group is not running");
         }
-        boolean joining = running.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
+        // Ratis refuses while joining, and would apply a whole backlog first.
+        boolean behind = (running.getInfo().getLifeCycleState() == LifeCycle.State.STARTING || !backlog.upToDate())
                 && replica.applied().index() > snapshots.newestIndex();
         // Ratis also refuses if no entry was applied since the last snapshot.
-        if ((joining || replica.wantsSnapshot()) && running.getStateMachine() instanceof GroupMachine machine) {
+        if ((behind || replica.wantsSnapshot()) && running.getStateMachine() instanceof GroupMachine machine) {
             machine.checkpointBetweenEntries();
             return;
         }
