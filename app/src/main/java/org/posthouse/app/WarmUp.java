@@ -26,6 +26,7 @@ import org.posthouse.session.Login;
 import org.posthouse.session.ScriptedSession;
 import org.posthouse.webmail.JmapRehearsal;
 import org.posthouse.webmail.JmapService;
+import org.posthouse.wire.CipherSpeed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ final class WarmUp {
     /// other, or they would not hear each other for lack of a processor.
     static void later(NodeSetup setup) {
         Executor own = Thread.ofPlatform().daemon().name(NAME)::start;
+        own.execute(CipherSpeed::warmUp); // at once, since a node that starts usually has to catch up
         long after = AFTER_SECONDS + APART_SECONDS * Math.floorMod(setup.name().hashCode(), TIMES);
         CompletableFuture.delayedExecutor(after, TimeUnit.SECONDS, own).execute(() -> {
             long begun = System.nanoTime();

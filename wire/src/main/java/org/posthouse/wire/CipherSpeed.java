@@ -2,13 +2,20 @@ package org.posthouse.wire;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Comparator;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /// Which ciphers of TLS, and whose hashes, are fast in this process. AES-GCM is four times as fast as ChaCha20 where
 /// the JVM has the processor's instructions for it and optimises; else, as in sample clusters, a fifth as fast.
 public final class CipherSpeed {
     private static final boolean AES_IS_FAST = aesIsFast();
+
+    private static final int WARM_UP_RECORDS = 20_000;
 
     private CipherSpeed() {}
 
@@ -21,6 +28,30 @@ public final class CipherSpeed {
     public static String[] fastestFirst(String... suites) {
         Comparator<String> slowLast = Comparator.comparing((String suite) -> suite.contains("CHACHA20") == AES_IS_FAST);
         return Arrays.stream(suites).sorted(slowLast).toArray(String[]::new);
+    }
+
+    /// Gets AES-GCM compiled, in about 0.2 s. The JVM counts calls, not bytes, so otherwise the first 40 MB of a
+    /// transfer are encrypted without the processor's instructions.
+    public static void warmUp() {
+        if (!AES_IS_FAST) {
+            return;
+        }
+        try {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            SecretKeySpec key = new SecretKeySpec(new byte[32], "AES");
+            ByteBuffer plain = ByteBuffer.allocate(40);
+            ByteBuffer sealed = ByteBuffer.allocate(64);
+            for (int i = 0; i < WARM_UP_RECORDS; i++) {
+                GCMParameterSpec nonce = new GCMParameterSpec(
+                        128, ByteBuffer.allocate(12).putInt(i).array());
+                cipher.init(Cipher.ENCRYPT_MODE, key, nonce);
+                cipher.doFinal(plain.clear(), sealed.clear());
+                cipher.init(Cipher.DECRYPT_MODE, key, nonce);
+                cipher.doFinal(sealed.flip(), plain.clear());
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
     }
 
     private static boolean aesIsFast() {
