@@ -76,7 +76,9 @@ final class DutyWorker {
             case DutyEffect.TakeOver taking -> servers.get(group).takeOver(taking, () -> mayTakeOver(group));
             case DutyEffect.Release release -> servers.get(group).release(release.reason());
             case DutyEffect.Rejoin rejoin -> cluster.excluded(rejoin.input());
-            case DutyEffect.ChangeMembers change -> change(change);
+            case DutyEffect.ChangeMembers change -> {
+                return change(change);
+            }
             case DutyEffect.Transfer transfer -> transfer(transfer);
             case DutyEffect.Submit submit -> cluster.submit(submit.command(), SUBMIT_MAX);
             case DutyEffect.Log log when log.error() -> LOG.error("{}: {}", group, log.text());
@@ -134,7 +136,7 @@ final class DutyWorker {
         return member.orElseThrow(() -> new IOException("there is no replica of " + group + " here"));
     }
 
-    private void change(DutyEffect.ChangeMembers change) throws IOException {
+    private CompletableFuture<Optional<String>> change(DutyEffect.ChangeMembers change) throws IOException {
         GroupMember member = member(change.group());
         List<Member> inForce = member.view().members();
         if (!Set.copyOf(Members.seats(inForce)).equals(Set.copyOf(change.expected()))) {
@@ -145,7 +147,15 @@ final class DutyWorker {
                 .map(seat -> Members.kept(inForce, seat).orElseGet(() -> Members.of(image, seat)))
                 .toList();
         LOG.info("{}: changing its members from {} to {}", change.group(), inForce, wanted);
-        await(member.change(inForce, wanted), CHANGE_MAX, "the change of members");
+        try {
+            await(member.change(inForce, wanted), CHANGE_MAX, "the change of members");
+            return done();
+        } catch (IOException e) {
+            if (e.getCause() instanceof TimeoutException) { // filling a new replica can take hours
+                return failed("the change of members is still under way");
+            }
+            throw e;
+        }
     }
 
     private void transfer(DutyEffect.Transfer transfer) throws IOException {
