@@ -76,7 +76,7 @@ final class SizeBench implements Callable<Integer> {
     private int megabits = 1_000;
 
     @Option(names = "--wait-seconds", description = "Limit for each wait: for indexing, a copy, or free space.")
-    private int waitSeconds = 360;
+    private int waitSeconds = 1_200;
 
     @Option(names = "--seed", description = "Of the mail.")
     private long seed = 1;

@@ -62,7 +62,8 @@ final class SizeFailover {
     }
 
     private void round(int round) throws IOException {
-        // Nodes warm JMAP up once it is in use.
+        cluster.awaitWarm();
+        // An heir warms JMAP up once it hears that it is in use, which front ends report every 10 s at most.
         var _ = firstPage();
         cluster.awaitWarm();
         String owner = cluster.owner();

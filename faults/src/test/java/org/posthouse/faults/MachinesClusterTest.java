@@ -37,8 +37,8 @@ class MachinesClusterTest {
         THREE.close();
     }
 
-    /// The one that is killed loses its disk, and joins again. Where there can be no such machines, an owner is killed
-    // at least.
+    /// The one that is killed loses its disk, and joins again. Where there can be no such machines, an owner is
+    /// killed at least.
     @Test
     @Order(1)
     void imapSessionsSurviveOwnersThatAreCutOffOrKilled() throws IOException {
