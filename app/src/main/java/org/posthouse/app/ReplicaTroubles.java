@@ -126,7 +126,7 @@ public final class ReplicaTroubles {
                 "The replicas of " + server + " differ, and no majority agrees",
                 0,
                 "Users may see different mail after a failover. Nothing is repaired automatically.",
-                "Take a backup, and bring back any replica that is down. If they still differ, replace the wrong one:"
-                        + " 'posthouse group move-replica'.");
+                "Take a backup, and bring back any replica that is down. If they still differ, treat the node that is"
+                        + " not the owner as one whose disk is lost (docs/operate.md).");
     }
 }
