@@ -60,6 +60,8 @@ final class ReleaseUpgrade {
             report.say("refusals: %s", load.refusals());
         }
         for (ReplicaProbe replica : replicas.all()) {
+            // Otherwise unnoticed, since every node that exits is started again.
+            report.expect(replica.logLines("OutOfMemoryError") == 0, "%s never ran out of memory", replica.node());
             replicas.expectReadable(replica);
         }
         Ledger.Verdict verdict = campaign.expectKept(cluster, campaign.ledger());

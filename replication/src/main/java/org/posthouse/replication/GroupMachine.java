@@ -1,6 +1,7 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 /// - A throw in apply closes the group; whoever closes it says so to [Events#closedByRatis].
 final class GroupMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMachine.class);
+    private static final int ENTRIES_IN_MEMORY = 32;
 
     /// What the machine has others do. Called on Ratis' threads; must return at once.
     interface Events {
@@ -90,6 +92,7 @@ final class GroupMachine extends BaseStateMachine {
     private volatile Throwable failure;
     private final AtomicLong reloads = new AtomicLong();
     private long readyTerm = -1;
+    private volatile long lastRead;
 
     GroupMachine(
             GroupName group,
@@ -106,6 +109,7 @@ final class GroupMachine extends BaseStateMachine {
         this.listener = listener;
         this.progress = progress;
         this.events = events;
+        lastRead = snapshots.newestIndex();
         setLastAppliedTermIndex(termIndex(replica.applied()));
     }
 
@@ -121,6 +125,12 @@ final class GroupMachine extends BaseStateMachine {
     /// What stopped the machine, if something did.
     Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
+    }
+
+    /// The last entry that Ratis has read from the log to apply it. After a start it begins at the snapshot, even if
+    /// the replica is further on, and it would wait for ever for an entry that was purged.
+    long lastRead() {
+        return lastRead;
     }
 
     /// How often an installed snapshot was loaded.
@@ -180,6 +190,7 @@ final class GroupMachine extends BaseStateMachine {
         }
         setLastAppliedTermIndex(termIndex(replica.applied()));
         getLifeCycle().startAndTransition(() -> {});
+        lastRead = whole.position().index();
         reloads.incrementAndGet();
         LOG.info("{}: loaded the snapshot at {}", group, whole.position());
     }
@@ -208,6 +219,28 @@ final class GroupMachine extends BaseStateMachine {
         return transaction;
     }
 
+    /// Ratis keeps a follower's context until its entry is applied, so those of a long backlog get no content.
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        if (entry.getIndex() <= lastRead + ENTRIES_IN_MEMORY) {
+            return super.startTransaction(entry, role);
+        }
+        LogEntryProto.Builder empty = entry.toBuilder();
+        empty.getStateMachineLogEntryBuilder().clearLogData();
+        return super.startTransaction(empty.build(), role);
+    }
+
+    private LogEntryProto withContent(LogEntryProto entry) {
+        try {
+            return entry.getStateMachineLogEntry().getLogData().isEmpty()
+                    ? division.getRaftLog().get(entry.getIndex())
+                    : entry;
+        } catch (IOException e) {
+            failure = e;
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) {
         if (transaction.getClientRequest() != null
@@ -219,7 +252,8 @@ final class GroupMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        LogEntryProto entry = transaction.getLogEntry();
+        LogEntryProto entry = withContent(transaction.getLogEntry());
+        lastRead = entry.getIndex();
         Position position = new Position(entry.getTerm(), entry.getIndex());
         ByteBuffer content = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
         events.entrySeen(content.remaining());
@@ -266,6 +300,7 @@ final class GroupMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
+        lastRead = index;
         Position position = new Position(term, index);
         if (!skipping && index > replica.applied().index()) {
             applying.lock();

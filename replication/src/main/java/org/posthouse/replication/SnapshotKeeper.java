@@ -105,8 +105,9 @@ final class SnapshotKeeper implements Keeper {
         if (division == null) {
             return;
         }
-        backlog.tick(replica.applied().index(), () -> transfer);
-        if (making.get() != null || fetching.get() != null) {
+        long applied = replica.applied().index();
+        backlog.tick(applied, () -> transfer);
+        if (making.get() != null || fetching.get() != null || lastRead(division) < applied) {
             return;
         }
         // In a small store the log would otherwise take a large part of the disk.
@@ -252,8 +253,12 @@ final class SnapshotKeeper implements Keeper {
     private void purge() throws IOException {
         RaftServer.Division running = division;
         if (running != null && running.getRaftLog().isOpened()) {
-            retention.purge(running, folder.current(), snapshots.purgeable());
+            retention.purge(running, folder.current(), Math.min(snapshots.purgeable(), lastRead(running)));
         }
+    }
+
+    private static long lastRead(RaftServer.Division division) {
+        return ((GroupMachine) division.getStateMachine()).lastRead();
     }
 
     // ---- fetching

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,6 +32,9 @@ final class Ledger implements ReplicatedState {
     volatile boolean saveOnClose = true;
     /// Whether entries are remembered at all (not in measurements).
     volatile boolean remember = true;
+    /// Ratis' apply thread waits for this, even at entries that the ledger has already.
+    volatile CompletableFuture<Void> replay = CompletableFuture.completedFuture(null);
+
     private volatile boolean closed;
 
     Ledger(Path folder) {
@@ -114,6 +118,10 @@ final class Ledger implements ReplicatedState {
 
     @Override
     public Position applied() {
+        if (!replay.isDone() && Thread.currentThread().getName().endsWith("StateMachineUpdater")) {
+            blocked.countDown();
+            replay.join();
+        }
         return applied;
     }
 

@@ -9,7 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +57,48 @@ class LogCatchUpTest {
             Wait.until("it to catch up", () -> away.ledger.count() == 600 && away.member.upToDate());
             assertThat(away.ledger.restores).hasValue(0);
             Wait.until("the log to be purged", () -> heir.member.view().logStartIndex() > 400);
+        }
+    }
+
+    @Test
+    void aSnapshotRightAfterAStartKeepsTheLogThatRatisHasYetToRead() throws Exception {
+        try (TestCluster cluster = cluster()) {
+            Node leader = cluster.leader();
+            Node node = cluster.node("n3");
+            SnapshotTest.fill(leader, 0, 500);
+            Wait.until("n3 to follow", () -> node.ledger.count() == 500);
+            node.stop();
+            SnapshotTest.fill(leader, 500, 600);
+
+            node.replay = new CompletableFuture<>();
+            try {
+                node.restart();
+                Wait.until("the replay to begin", () -> node.ledger.blocked.getCount() == 0);
+                assertThat(node.member
+                                .snapshot()
+                                .get(Wait.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                                .index())
+                        .isGreaterThanOrEqualTo(500);
+                assertThat(node.member.view().logStartIndex()).isZero();
+            } finally {
+                node.replay.complete(null);
+            }
+            Wait.until("n3 to catch up", () -> node.ledger.count() == 600);
+            assertThat(node.ledger.copy()).isEqualTo(leader.ledger.copy());
+            Wait.until("the log to be purged", () -> node.member.view().logStartIndex() > 300);
+        }
+    }
+
+    @Test
+    void aBacklogIsNotHeldInMemory() throws Exception {
+        try (TestCluster cluster = cluster()) {
+            LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(1).setIndex(1_000);
+            entry.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFrom(new byte[100_000]));
+            var context = cluster.node("n3")
+                    .division()
+                    .getStateMachine()
+                    .startTransaction(entry.build(), RaftPeerRole.FOLLOWER);
+            assertThat(context.getLogEntry().getSerializedSize()).isLessThan(100);
         }
     }
 

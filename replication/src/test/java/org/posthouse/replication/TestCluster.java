@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -97,8 +98,12 @@ final class TestCluster implements AutoCloseable {
             return as(Member.Role.LISTENER, 0);
         }
 
+        /// For the next ledger.
+        CompletableFuture<Void> replay = CompletableFuture.completedFuture(null);
+
         private void fresh() {
             ledger = new Ledger(folder.resolve("store-" + incarnation));
+            ledger.replay = replay;
             events = new Events();
         }
 
