@@ -55,6 +55,9 @@ final class ImapBench implements Callable<Integer> {
     @Option(names = "--no-peer", description = "Compare with none.")
     private boolean alone;
 
+    @Option(names = "--peer-zstd", description = "The Dovecot started for this compresses its mail, as Posthouse does.")
+    private boolean peerZstd;
+
     @Option(
             names = "--peer-user",
             paramLabel = "PATTERN",
@@ -171,9 +174,9 @@ final class ImapBench implements Callable<Integer> {
             out.println("  peer     skipped: " + missing.get());
             return new Other(Optional.empty(), Optional.empty());
         }
-        Dovecot dovecot = Dovecot.start(parent, FAST_LOGIN);
-        out.println("  peer     Dovecot " + Dovecot.version()
-                + ", mdbox, high-performance logins, settings of storage untouched");
+        Dovecot dovecot = Dovecot.start(parent, FAST_LOGIN + (peerZstd ? Dovecot.ZSTD : ""));
+        out.println("  peer     Dovecot " + Dovecot.version() + ", mdbox, high-performance logins, "
+                + (peerZstd ? "zstd" : "settings of storage untouched"));
         MeasuredServer target = new MeasuredServer(
                 "dovecot",
                 Protocol.LMTP,

@@ -25,13 +25,6 @@ final class SizeDisk {
     private static final int FULL_PERCENT = 85;
     private static final int BLOCK_BYTES = 4_096;
     private static final Duration SETTLED = Duration.ofSeconds(8);
-    private static final String ZSTD = """
-            mail_fsync = never
-            mail_plugins = zlib
-            plugin {
-              zlib_save = zstd
-            }
-            """;
 
     /// Bytes of files in whole blocks, with hard links counted once.
     record Usage(long bodies, long index, long fullText, long other) {
@@ -66,7 +59,7 @@ final class SizeDisk {
             return;
         }
         if (dovecotPerByte == 0) {
-            try (Dovecot dovecot = Dovecot.start(parent, ZSTD)) {
+            try (Dovecot dovecot = Dovecot.start(parent, Dovecot.ZSTD + "mail_fsync = never\n")) {
                 long bytes = sample.append(dovecot.imap(), _ -> {});
                 long used = usage(dovecot.folder().resolve("mail")).total();
                 if (used >= bytes) {

@@ -27,6 +27,14 @@ public final class Dovecot implements AutoCloseable {
     /// The password of every user.
     public static final String PASSWORD = "secret";
 
+    /// The settings that compress stored mail.
+    public static final String ZSTD = """
+            mail_plugins = zlib
+            plugin {
+              zlib_save = zstd
+            }
+            """;
+
     private final Process process;
     private final Path folder;
     private final InetSocketAddress lmtp;
