@@ -27,6 +27,7 @@ final class BacklogWatch {
     private final SnapshotSource source;
     private final CatchUpProgress progress;
     private final long logBytesMax;
+    private final BacklogWindow window = new BacklogWindow();
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile long leaderCommit = Long.MAX_VALUE;
     private volatile boolean refusing;
@@ -54,14 +55,20 @@ final class BacklogWatch {
     }
 
     /// Whether a request's entries may be written. Called for heartbeats too.
-    boolean admits(AppendEntriesRequestProto request) {
+    BacklogWindow.Admission admits(AppendEntriesRequestProto request) {
         // The leader lists itself first. The field `leaderCommit` reaches no further than the request's entries.
         if (request.getCommitInfosCount() > 0) {
             leaderCommit = request.getCommitInfos(0).getCommitIndex();
         }
-        return !refusing
-                || request.getEntriesCount() == 0
-                || !behind(request.getEntries(0).getIndex());
+        if (request.getEntriesCount() == 0 || !behind(request.getEntries(0).getIndex())) {
+            return BacklogWindow.Admission.ACCEPT;
+        }
+        if (refusing) {
+            return BacklogWindow.Admission.REJECT;
+        }
+        long first = request.getEntries(0).getIndex();
+        long applied = division.getInfo().getLastAppliedIndex();
+        return window.offer(first, first + request.getEntriesCount() - 1, request.getSerializedSize(), applied);
     }
 
     private boolean behind(long nextIndex) {

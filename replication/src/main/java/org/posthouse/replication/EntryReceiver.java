@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -35,6 +37,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /// one that has listened until then and has it all.
 final class EntryReceiver {
     private static final long NONE = Long.MAX_VALUE;
+
+    /// For [BacklogWindow]; well within the leader's request timeout.
+    private static final Executor LATE =
+            CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
     private final RaftServer server;
     private final RaftGroupId group;
@@ -81,23 +87,25 @@ final class EntryReceiver {
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto sent) throws IOException {
         AppendEntriesRequestProto request = committingWhatMatches(sent);
         heard.leader(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
-        boolean admitted = heard.admission.test(sent);
+        BacklogWindow.Admission admission = heard.admission.apply(sent);
         lock.lock();
         try {
             if (request.getEntriesCount() == 0) {
                 return server.appendEntriesAsync(committing(request, committable))
                         .thenApply(reply -> goingOn(request, reply));
             }
-            if (!admitted) {
+            if (admission == BacklogWindow.Admission.REJECT) {
                 long first = request.getEntries(0).getIndex();
                 var heartbeat =
                         committing(request.toBuilder().clearEntries().build(), Math.min(committable, first - 1));
-                return reject(heartbeat, first).thenApply(reply -> goingOn(request, reply));
+                return reject(heartbeat, first).thenApplyAsync(reply -> goingOn(request, reply), LATE);
             }
             Waiting last = new Waiting(request, new CompletableFuture<>());
             waiting.add(last);
             giveOn();
-            return last.answer();
+            return admission == BacklogWindow.Admission.ACCEPT
+                    ? last.answer()
+                    : last.answer().thenApplyAsync(reply -> reply, LATE);
         } finally {
             lock.unlock();
         }

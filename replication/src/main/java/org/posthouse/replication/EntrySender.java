@@ -44,6 +44,11 @@ final class EntrySender extends GrpcLogAppender {
     private static final Duration NOTIFY_PAUSE = Duration.ofMillis(50);
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(100);
 
+    /// A follower this far behind gets small requests, so that its late answers slow the stream ([BacklogWindow]).
+    private static final long BACKLOG_ENTRIES = 256;
+
+    private static final long BACKLOG_REQUEST_BYTES = 256 << 10;
+
     private final Senders senders;
     private final Wakeup wakeup = new Wakeup();
     private final RefusalBackoff backoff = new RefusalBackoff();
@@ -128,10 +133,11 @@ final class EntrySender extends GrpcLogAppender {
             return super.newAppendEntriesRequest(callId, false); // knows what to do where the log begins
         }
         List<LogEntryProto> entries = new ArrayList<>();
+        long limit = getRaftLog().getLastCommittedIndex() - next > BACKLOG_ENTRIES ? BACKLOG_REQUEST_BYTES : bytesMax;
         long bytes = 0;
         for (; next < end && entries.size() < entriesMax; next++) {
             RaftLog.EntryWithData entry = getRaftLog().getEntryWithData(next);
-            if (entry == null || (bytes + entry.getSerializedSize() > bytesMax && !entries.isEmpty())) {
+            if (entry == null || (bytes + entry.getSerializedSize() > limit && !entries.isEmpty())) {
                 break;
             }
             bytes += entry.getSerializedSize();

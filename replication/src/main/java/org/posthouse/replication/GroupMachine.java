@@ -1,7 +1,6 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +39,6 @@ import org.slf4j.LoggerFactory;
 /// - A throw in apply closes the group; whoever closes it says so to [Events#closedByRatis].
 final class GroupMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMachine.class);
-    private static final int ENTRIES_IN_MEMORY = 32;
 
     /// What the machine has others do. Called on Ratis' threads; must return at once.
     interface Events {
@@ -219,28 +217,6 @@ final class GroupMachine extends BaseStateMachine {
         return transaction;
     }
 
-    /// Ratis keeps a follower's context until its entry is applied, so those of a long backlog get no content.
-    @Override
-    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
-        if (entry.getIndex() <= lastRead + ENTRIES_IN_MEMORY) {
-            return super.startTransaction(entry, role);
-        }
-        LogEntryProto.Builder empty = entry.toBuilder();
-        empty.getStateMachineLogEntryBuilder().clearLogData();
-        return super.startTransaction(empty.build(), role);
-    }
-
-    private LogEntryProto withContent(LogEntryProto entry) {
-        try {
-            return entry.getStateMachineLogEntry().getLogData().isEmpty()
-                    ? division.getRaftLog().get(entry.getIndex())
-                    : entry;
-        } catch (IOException e) {
-            failure = e;
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) {
         if (transaction.getClientRequest() != null
@@ -252,7 +228,7 @@ final class GroupMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        LogEntryProto entry = withContent(transaction.getLogEntry());
+        LogEntryProto entry = transaction.getLogEntry();
         lastRead = entry.getIndex();
         Position position = new Position(entry.getTerm(), entry.getIndex());
         ByteBuffer content = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();

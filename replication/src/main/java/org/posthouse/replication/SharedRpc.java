@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -233,7 +233,8 @@ final class SharedRpc implements ServerFactory {
         private volatile Runnable onShorter = () -> {};
 
         /// See [BacklogWatch#admits].
-        volatile Predicate<AppendEntriesRequestProto> admission = _ -> true;
+        volatile Function<AppendEntriesRequestProto, BacklogWindow.Admission> admission =
+                _ -> BacklogWindow.Admission.ACCEPT;
 
         void leader(RaftPeerId leader) {
             last = new Said(leader, System.nanoTime());

@@ -12,9 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,16 +87,17 @@ class LogCatchUpTest {
     }
 
     @Test
-    void aBacklogIsNotHeldInMemory() throws Exception {
-        try (TestCluster cluster = cluster()) {
-            LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(1).setIndex(1_000);
-            entry.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFrom(new byte[100_000]));
-            var context = cluster.node("n3")
-                    .division()
-                    .getStateMachine()
-                    .startTransaction(entry.build(), RaftPeerRole.FOLLOWER);
-            assertThat(context.getLogEntry().getSerializedSize()).isLessThan(100);
+    void aBacklogIsTakenNoFasterThanItIsApplied() {
+        BacklogWindow window = new BacklogWindow();
+        long bytes = 10 << 20;
+        assertThat(window.offer(1, 10, bytes, 0)).isEqualTo(BacklogWindow.Admission.ACCEPT);
+        assertThat(window.offer(1, 10, bytes, 0)).as("resent").isEqualTo(BacklogWindow.Admission.ACCEPT);
+        for (int first = 11; first < 41; first += 10) {
+            assertThat(window.offer(first, first + 9, bytes, 0)).isEqualTo(BacklogWindow.Admission.ACCEPT_SLOWLY);
         }
+        assertThat(window.offer(41, 50, bytes, 9)).isEqualTo(BacklogWindow.Admission.REJECT);
+        assertThat(window.offer(41, 50, bytes, 10)).isEqualTo(BacklogWindow.Admission.ACCEPT_SLOWLY);
+        assertThat(window.offer(51, 60, bytes, 50)).isEqualTo(BacklogWindow.Admission.ACCEPT);
     }
 
     @Test

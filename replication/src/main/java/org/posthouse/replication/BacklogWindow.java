@@ -1,0 +1,39 @@
+package org.posthouse.replication;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/// Flow control for a follower that catches up from the log. Ratis keeps every entry on the heap until it is applied,
+/// and entries arrive faster than that. Late answers slow the leader down; if that is not enough, entries are rejected.
+final class BacklogWindow {
+    private static final long SLOW_BYTES = 16 << 20;
+    private static final long REJECT_BYTES = 40 << 20;
+
+    /// What to do with a request's entries.
+    enum Admission {
+        ACCEPT,
+        ACCEPT_SLOWLY,
+        REJECT
+    }
+
+    private record Request(long lastIndex, long bytes) {}
+
+    private final Deque<Request> unapplied = new ArrayDeque<>();
+    private long unappliedBytes;
+
+    /// @param applied the last entry that Ratis no longer holds
+    synchronized Admission offer(long firstIndex, long lastIndex, long bytes, long applied) {
+        while (!unapplied.isEmpty() && unapplied.getFirst().lastIndex() <= applied) {
+            unappliedBytes -= unapplied.removeFirst().bytes();
+        }
+        while (!unapplied.isEmpty() && unapplied.getLast().lastIndex() >= firstIndex) { // being resent
+            unappliedBytes -= unapplied.removeLast().bytes();
+        }
+        if (unappliedBytes >= REJECT_BYTES) {
+            return Admission.REJECT;
+        }
+        unapplied.add(new Request(lastIndex, bytes));
+        unappliedBytes += bytes;
+        return unappliedBytes >= SLOW_BYTES ? Admission.ACCEPT_SLOWLY : Admission.ACCEPT;
+    }
+}
