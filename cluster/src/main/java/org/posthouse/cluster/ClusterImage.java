@@ -54,7 +54,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Registry.Unwritten.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 14;
+    public static final int FEATURE_LEVEL = 15;
+
+    /// From this level on mail that cannot be passed on is kept, and smart hosts and directories have more options.
+    public static final int NEIGHBOURS_LEVEL = 15;
 
     /// From this level on bodies are compressed, and a replica that is behind copies only what it lacks.
     public static final int LARGE_STORE_LEVEL = 14;

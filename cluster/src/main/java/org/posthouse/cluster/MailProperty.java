@@ -191,6 +191,9 @@ public enum MailProperty {
 
     /// The feature level from which on every node obeys it. New entries go to the end.
     int level() {
+        if (compareTo(CATCH_UP_LOG_MEGABYTES) > 0) {
+            return ClusterImage.NEIGHBOURS_LEVEL;
+        }
         if (compareTo(CLIENT_HOST) > 0) {
             return ClusterImage.LARGE_STORE_LEVEL;
         }
