@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.posthouse.agent.FrontEndExit;
 import org.posthouse.cluster.ClusterImage;
@@ -56,9 +57,9 @@ final class FrontEndDialer implements Dialer {
     }
 
     /// Watches for the first front end, also while no mail leaves from here.
-    void watch() {
+    void watch(BooleanSupplier nodeClosed) {
         Thread.ofVirtual().name("first-front-end").start(() -> {
-            while (!hadFrontEnds()) {
+            while (!nodeClosed.getAsBoolean() && !hadFrontEnds()) {
                 LockSupport.parkNanos(MARK_EVERY.toNanos());
             }
         });

@@ -27,7 +27,7 @@ final class NodeEgress {
                 () -> agent.join().exits(),
                 setup.folder(),
                 setup.trial().isPresent());
-        var _ = agent.thenRun(dialer::watch);
+        var _ = agent.thenAccept(started -> dialer.watch(started::closed));
         return new Egress(
                 (to, within) -> {
                     if (!agent.isDone()) {
