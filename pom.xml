@@ -69,6 +69,7 @@
     <httpcore.version>5.4.3</httpcore.version>
     <unboundid.version>7.0.5</unboundid.version>
     <acme4j.version>4.0.0</acme4j.version>
+    <jose4j.version>0.9.6</jose4j.version>
     <tika.version>3.2.3</tika.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <jagged.version>1.0.0</jagged.version>
@@ -169,6 +170,7 @@
       <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
       <dependency><groupId>com.unboundid</groupId><artifactId>unboundid-ldapsdk</artifactId><version>${unboundid.version}</version></dependency>
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${acme4j.version}</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version></dependency>
       <dependency><groupId>org.apache.tika</groupId><artifactId>tika-core</artifactId><version>${tika.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-api</artifactId><version>${jagged.version}</version></dependency>
       <dependency><groupId>com.exceptionfactory.jagged</groupId><artifactId>jagged-framework</artifactId><version>${jagged.version}</version></dependency>
