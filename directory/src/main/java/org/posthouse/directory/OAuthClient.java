@@ -1,0 +1,146 @@
+package org.posthouse.directory;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+import org.posthouse.wire.LogText;
+
+/// Fetches and caches access tokens for logins at other mail servers. Thread-safe; one request runs at a time.
+public final class OAuthClient {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int RESPONSE_BYTES_MAX = 64 << 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+    /// The pause after a failure or a rejected token, so that a full queue does not flood the provider.
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+
+    private final OAuthCredentials credentials;
+    private final InstantSource clock;
+    private final Map<String, Cached> cache = new HashMap<>();
+    private String rotatedRefreshToken = "";
+
+    /// The provider rejects the credentials or the user. Retrying will not help.
+    public static final class DeniedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DeniedException(String message) {
+            super(message);
+        }
+    }
+
+    /// @param failure null if there is a token
+    private record Cached(String token, IOException failure, Instant fetched, Instant expires) {}
+
+    public OAuthClient(OAuthCredentials credentials, InstantSource clock) {
+        this.credentials = credentials;
+        this.clock = clock;
+    }
+
+    /// The initial response of SASL XOAUTH2, in Base64. A server that rejects it may send a challenge, which takes
+    /// an empty line as its answer.
+    ///
+    /// @throws DeniedException if the provider refuses a token; other failures are temporary
+    public synchronized String xoauth2(String user) throws IOException {
+        Instant now = clock.instant();
+        cache.values().removeIf(cached -> !now.isBefore(cached.expires));
+        Cached cached = cache.computeIfAbsent(key(user), _ -> fetch(user, now));
+        if (cached.failure != null) {
+            throw cached.failure;
+        }
+        String response = "user=" + user + "\1auth=Bearer " + cached.token + "\1\1";
+        return Base64.getEncoder().encodeToString(response.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Notes that a server rejected this user's token. It is replaced once it is 30 s old.
+    public synchronized void rejected(String user) {
+        cache.computeIfPresent(
+                key(user), (_, old) -> new Cached(old.token, old.failure, old.fetched, old.fetched.plus(RETRY_AFTER)));
+    }
+
+    private String key(String user) {
+        return credentials.perUser() ? user : "";
+    }
+
+    private Cached fetch(String user, Instant now) {
+        try {
+            Map<String, String> form = credentials.request(user, now);
+            if (!rotatedRefreshToken.isEmpty()) {
+                form.replace("refresh_token", rotatedRefreshToken);
+            }
+            JsonNode answer = read(post(form));
+            rotatedRefreshToken = answer.path("refresh_token").asText(rotatedRefreshToken);
+            long seconds = Math.clamp(answer.path("expires_in").asLong(300), 0, 86_400);
+            return new Cached(answer.path("access_token").asText(), null, now, now.plusSeconds(seconds * 3 / 4));
+        } catch (IOException e) {
+            return new Cached("", e, now, now.plus(RETRY_AFTER));
+        }
+    }
+
+    private HttpResponse<String> post(Map<String, String> form) throws IOException {
+        String body = form.entrySet().stream()
+                .map(field -> field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"));
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        try {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(credentials.endpoint()))
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(HttpRequest.BodyPublishers.ofString(body))
+                    .build();
+            var limited = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), RESPONSE_BYTES_MAX);
+            return client.sendAsync(request, limited).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
+            String why = e.getCause() instanceof SSLException tls ? "TLS: " + tls.getMessage() : ProviderTls.reason(e);
+            throw new IOException(failure(LogText.escaped(why)), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        } finally {
+            client.shutdownNow();
+        }
+    }
+
+    private JsonNode read(HttpResponse<String> response) throws IOException {
+        int status = response.statusCode();
+        JsonNode answer;
+        try {
+            answer = JSON.readTree(response.body());
+        } catch (JsonProcessingException _) {
+            answer = JSON.missingNode();
+        }
+        if (status == 200 && answer.path("access_token").asText("").matches("[!-~]+")) {
+            return answer;
+        }
+        String error = answer.path("error").asText("");
+        if (error.isEmpty()) {
+            throw new IOException(failure("HTTP status " + status + " without a token"));
+        }
+        String description =
+                answer.path("error_description").asText("").lines().findFirst().orElse("");
+        String message = failure(LogText.quoted(error + ": " + description));
+        boolean denied = status / 100 == 4 && status != 429 && !error.equals("temporarily_unavailable");
+        throw denied ? new DeniedException(message) : new IOException(message); // RFC 6749 section 5.2
+    }
+
+    private String failure(String why) {
+        return "no OAuth token from " + credentials.endpoint() + ": " + why;
+    }
+}

@@ -1,0 +1,155 @@
+package org.posthouse.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Signature;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.testkit.RsaKey;
+import org.posthouse.testkit.TokenEndpoint;
+
+class OAuthClientTest {
+    @TempDir
+    Path folder;
+
+    private TokenEndpoint endpoint;
+    private Instant now = Instant.ofEpochSecond(1_800_000_000);
+
+    @BeforeEach
+    void start() throws IOException {
+        endpoint = new TokenEndpoint();
+    }
+
+    @AfterEach
+    void stop() {
+        endpoint.close();
+    }
+
+    /// Saved as PowerShell does, then stored and read back.
+    private OAuthCredentials credentials(String json) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("oauth.json"), "\ufeff" + json + "\r\n", StandardCharsets.UTF_16LE);
+        return OAuthCredentials.parse(OAuthCredentials.read(file).json());
+    }
+
+    private OAuthClient client(String json) throws IOException {
+        return new OAuthClient(credentials(json), () -> now);
+    }
+
+    private static String login(OAuthClient client, String user) throws IOException {
+        return new String(Base64.getDecoder().decode(client.xoauth2(user)), StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hunter2                                                            | not valid JSON
+            []                                                                 | client_id is missing
+            {"client_id":"a","tenant":"t","client_secret":null}                | client_secret
+            {"client_id":"a","client_secret":"hunter2"}                        | tenant
+            {"client_id":"a.googleusercontent.com","client_secret":"hunter2"}  | refresh_token
+            {"installed":{"client_secret":"hunter2"}}                          | grants no access
+            {"client_email":"a","private_key":"hunter2"}                       | PKCS #8
+            {"appId":"a","password":"hunter2","token_uri":"http://a.example/"} | https
+            """)
+    void badFilesAreExplainedWithoutTheirSecrets(String json, String message) {
+        assertThatThrownBy(() -> credentials(json))
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"appId":"a","password":"p","tenant":"t"}                     | login.microsoftonline.com/t/oauth2/v2.0
+            {"ClientId":"a","ClientSecret":"p","TenantId":" t "}          | login.microsoftonline.com/t/oauth2/v2.0
+            {"client_id":"a.googleusercontent.com","refresh_token":"r"}   | oauth2.googleapis.com
+            """)
+    void theEndpointFollowsFromTheFile(String json, String expected) throws IOException {
+        assertThat(credentials(json).endpoint()).isEqualTo("https://" + expected + "/token");
+    }
+
+    @Test
+    void anApplicationsTokenServesAllUsersUntilItNearlyExpires() throws IOException {
+        OAuthClient client = client(endpoint.clientCredentials());
+        assertThat(login(client, "ann")).isEqualTo("user=ann\1auth=Bearer token-1\1\1");
+        now = now.plusSeconds(2000);
+        assertThat(login(client, "bob")).isEqualTo("user=bob\1auth=Bearer token-1\1\1");
+        assertThat(endpoint.requests())
+                .containsExactly(Map.of(
+                        "grant_type",
+                        "client_credentials",
+                        "client_id",
+                        "app",
+                        "client_secret",
+                        "s3cr&t~+",
+                        "scope",
+                        "https://outlook.office365.com/.default"));
+        now = now.plusSeconds(1500);
+        assertThat(login(client, "ann")).contains("token-2");
+        assertThat(endpoint.requests().getLast()).doesNotContainKey("refresh_token");
+    }
+
+    @Test
+    void aRejectedTokenIsReplacedUsingTheNewestRefreshToken() throws IOException {
+        OAuthClient client = client(endpoint.file("\"client_id\":\"app\",\"refresh_token\":\"first\""));
+        assertThat(login(client, "ann")).contains("token-1");
+        client.rejected("ann");
+        assertThat(login(client, "ann")).contains("token-1");
+        now = now.plusSeconds(30);
+        assertThat(login(client, "ann")).contains("token-2");
+        assertThat(endpoint.requests())
+                .extracting(form -> form.get("refresh_token"))
+                .containsExactly("first", "refresh-1");
+    }
+
+    @Test
+    void aServiceAccountSignsAnAssertionForEachUser() throws Exception {
+        OAuthClient client = client(endpoint.serviceAccount());
+        assertThat(login(client, "ann")).contains("token-1");
+        assertThat(login(client, "bob")).contains("token-2");
+        String[] jwt = endpoint.requests().getLast().get("assertion").split("\\.");
+        assertThat(new String(Base64.getUrlDecoder().decode(jwt[1]), StandardCharsets.UTF_8))
+                .contains(
+                        "\"iss\":\"robot@project.example\"",
+                        "\"sub\":\"bob\"",
+                        "\"iat\":1800000000",
+                        "\"exp\":1800001800",
+                        "\"aud\":\"http://127.0.0.1:",
+                        "\"scope\":\"https://mail.google.com/\"");
+        Signature rsa = Signature.getInstance("SHA256withRSA");
+        rsa.initVerify(RsaKey.PAIR.getPublic());
+        rsa.update((jwt[0] + "." + jwt[1]).getBytes(StandardCharsets.UTF_8));
+        assertThat(rsa.verify(Base64.getUrlDecoder().decode(jwt[2]))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            401 | {"error":"invalid_client","error_description":"AADSTS7000222: expired"} | true  | AADSTS7000222
+            429 | {"error":"slow_down"}                                                   | false | slow_down
+            503 | <html>                                                                  | false | status 503
+            200 | {"access_token":null}                                                   | false | without a token
+            """)
+    void aFailureIsReportedAndNotRepeatedAtOnce(int status, String body, boolean denied, String message)
+            throws IOException {
+        endpoint.answer(status, body);
+        OAuthClient client = client(endpoint.clientCredentials());
+        for (int i = 0; i < 4; i++) {
+            assertThatThrownBy(() -> client.xoauth2("ann"))
+                    .hasMessageContaining(message)
+                    .isExactlyInstanceOf(denied ? OAuthClient.DeniedException.class : IOException.class);
+            now = now.plusSeconds(10);
+        }
+        assertThat(endpoint.requests()).hasSize(2);
+    }
+}
