@@ -22,6 +22,9 @@ public record Attributes(SortedMap<String, String> all) {
     public static final String SMTPUTF8 = "smtputf8";
     /// A flag: it goes to its recipients' Junk.
     public static final String JUNK = "junk";
+
+    /// A flag: its envelope sender is probably forged.
+    public static final String FORGED = "forged";
     /// What the domain of From asks for mail that fails DMARC: `none`, `quarantine` or `reject`.
     public static final String DMARC_POLICY = "dmarc-policy";
     /// A flag: it came with a valid DKIM signature that is aligned with From.
@@ -64,6 +67,11 @@ public record Attributes(SortedMap<String, String> all) {
     /// Whether the message must rather wait than go on without them.
     public boolean binding() {
         return has(REQUIRE_TLS);
+    }
+
+    /// Whether the sender must get no notice or automatic reply, because it would probably reach somebody else.
+    public boolean senderSuspect() {
+        return (has(FORGED) || has(JUNK)) && !has(ACCOUNT);
     }
 
     /// With which the message arrives in a mailbox.
