@@ -57,6 +57,7 @@
                 </macrodef>
                 <unsign library="bcprov"/>
                 <unsign library="bcpkix"/>
+                <unsign library="bctls"/>
                 <unsign library="bcutil"/>
                 <loadfile property="libraries" srcFile="${project.build.directory}/libraries"/>
                 <echo file="${project.build.directory}/classpath" message="${project.artifactId}/target/${project.build.finalName}.jar:${libraries}"/>

@@ -48,7 +48,7 @@ final class ImportClient {
 
     /// An old server as a command names it.
     ///
-    /// @param masterPassword sealed
+    /// @param masterPassword or the OAuth credentials, sealed
     record Server(RemoteServer settings, Optional<String> masterPassword) {}
 
     ImportClient(ClusterControl control, Consumer<String> progress) throws IOException {
@@ -78,7 +78,7 @@ final class ImportClient {
         if (control.restricted()) {
             throw new IOException("a restricted operator may not name an old server");
         }
-        return new Server(options.server(image, url), seal(options.masterPassword()));
+        return new Server(options.server(image, url), seal(options.secret()));
     }
 
     Optional<String> seal(Optional<String> password) throws IOException {
@@ -137,6 +137,9 @@ final class ImportClient {
                 "old server " + server.settings.url() + " set",
                 (requests, user) -> requests.attach(
                         user, server.settings.url(), options.login(user), sealed, ImportAccount.Task.CHECK));
+        if (server.settings.oauth()) {
+            progress.accept("With --oauth the old server checks no passwords: users need one here, or LDAP or OpenID.");
+        }
         addresses.stream()
                 .map(Addresses::asciiDomain)
                 .distinct()
@@ -234,7 +237,9 @@ final class ImportClient {
                     user.address(),
                     account.server(),
                     account.stage(),
-                    user.ldap().isPresent() || !user.passwordHash().isEmpty(),
+                    user.ldap().isPresent()
+                            || !user.passwordHash().isEmpty()
+                            || ImportAccount.server(image, account.server()).oauth(),
                     current ? reports[i] : ImportReport.of(account.request(), ImportReport.State.QUEUED, why)));
         }
         return rows;

@@ -89,8 +89,7 @@ final class ImportImapCommand extends OldServerCommand {
 
     private Map<User, Given> named(ImportClient client, RemoteServer server) throws IOException {
         List<User> users = users(client, _ -> true);
-        boolean ask =
-                password.isEmpty() && users.size() == 1 && server.masterUser().isEmpty();
+        boolean ask = password.isEmpty() && users.size() == 1 && !server.opensAll();
         Optional<String> sealed =
                 client.seal(ask ? Optional.of(UserCommand.askPassword()).filter(typed -> !typed.isEmpty()) : password);
         Map<User, Given> given = new LinkedHashMap<>();

@@ -2,13 +2,14 @@ package org.posthouse.cli;
 
 import java.io.IOException;
 import java.net.IDN;
+import java.net.URL;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
 import org.posthouse.directory.ProviderTls;
+import org.posthouse.migration.RemoteTls;
 import org.posthouse.pop3.OldServer;
 import org.posthouse.pop3.UidlImport;
 import picocli.CommandLine.Option;
@@ -37,6 +38,9 @@ final class OldMaildrop {
     @Option(names = "--ca", paramLabel = "FILE", description = "Certificates to trust instead of the system's.")
     private Optional<Path> authorities = Optional.empty();
 
+    @Option(names = "--min-tls", paramLabel = "VERSION", description = OldServerOptions.MIN_TLS)
+    private Optional<String> minTls = Optional.empty();
+
     /// Asks the server what is in it.
     List<UidlImport.Old> read(String address) throws IOException {
         Matcher url = URL.matcher(from.strip());
@@ -45,15 +49,12 @@ final class OldMaildrop {
         }
         boolean implicitTls = !"pop3".equalsIgnoreCase(url.group(1));
         int port = url.group(4) != null ? Integer.parseInt(url.group(4)) : implicitTls ? 995 : 110;
-        SSLContext tls =
-                ProviderTls.context(authorities.isPresent() ? ProviderTls.authorities(authorities.get()) : List.of());
+        RemoteTls tls = new RemoteTls(
+                authorities.isPresent() ? ProviderTls.authorities(authorities.get()) : List.of(),
+                minTls.isPresent() && OldServerOptions.legacyTls(minTls.get()));
         String secret = password.isPresent() ? password.get() : UserCommand.askPassword();
         try (OldServer server = new OldServer()) {
-            server.connect(
-                    url.group(2) != null ? url.group(2) : IDN.toASCII(url.group(3)),
-                    port,
-                    implicitTls,
-                    tls.getSocketFactory());
+            server.connect(url.group(2) != null ? url.group(2) : IDN.toASCII(url.group(3)), port, implicitTls, tls);
             return server.messages(login.orElse(address), secret);
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException("cannot read " + from + ": " + ProviderTls.reason(e), e);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.directory.OAuthCredentials;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.migration.ImportAccount;
 import org.posthouse.migration.RemoteServer;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
 /// How an old server is used. The cluster remembers these for its URL, so they are given once.
 final class OldServerOptions {
     private static final int CONNECTIONS_MAX = 16;
+    static final String MIN_TLS = "1.0 allows TLS 1.0 and old ciphers for this server alone (default: 1.2).";
 
     @Option(
             names = "--login",
@@ -46,6 +48,15 @@ final class OldServerOptions {
             paramLabel = "FILE",
             description = "The master user's password (default: prompted for, or read from standard input).")
     private Optional<Path> masterPassword = Optional.empty();
+
+    @Option(
+            names = "--oauth",
+            paramLabel = "FILE",
+            description = "OAuth credentials as JSON, for Microsoft 365 or Google; instead of passwords.")
+    private Optional<Path> oauth = Optional.empty();
+
+    @Option(names = "--min-tls", paramLabel = "VERSION", description = MIN_TLS)
+    private Optional<String> minTls = Optional.empty();
 
     @Option(
             names = "--pop3",
@@ -74,7 +85,7 @@ final class OldServerOptions {
 
     boolean given() {
         return excluded != null
-                || Stream.of(login, authorities, masterUser, masterPassword, pop3, labels, connections)
+                || Stream.of(login, authorities, masterUser, masterPassword, oauth, minTls, pop3, labels, connections)
                         .anyMatch(Optional::isPresent);
     }
 
@@ -92,10 +103,16 @@ final class OldServerOptions {
         if (masterPassword.isPresent() && masterUser.orElse(known.masterUser()).isEmpty()) {
             throw new IOException("--master-password-file needs --master-user");
         }
+        if (oauth.isPresent() && (masterUser.isPresent() || masterPassword.isPresent())) {
+            throw new IOException("use either --oauth or --master-user");
+        }
+        if ((oauth.isPresent() || minTls.isPresent()) && image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
+            throw new IOException("--oauth and --min-tls work once every node runs this release");
+        }
         return new RemoteServer(
                 known.url(),
                 authorities.isPresent() ? ProviderTls.authorities(authorities.get()) : known.authorities(),
-                masterUser.orElse(known.masterUser()),
+                oauth.isPresent() ? "" : masterUser.orElse(known.masterUser()),
                 pop3.isPresent() ? RemoteUrl.parse("pop3", pop3.get()).toString() : known.pop3(),
                 Stream.of(RemoteServer.Labels.values())
                         .filter(how -> how.name()
@@ -105,11 +122,25 @@ final class OldServerOptions {
                 excluded == null
                         ? known.excluded()
                         : excluded.stream().filter(name -> !name.isEmpty()).toList(),
-                connections.orElse(known.connections()));
+                connections.orElse(known.connections()),
+                minTls.isPresent() ? legacyTls(minTls.get()) : known.legacyTls(),
+                oauth.isPresent() || (known.oauth() && masterUser.isEmpty()));
     }
 
-    /// Empty if it stays as it is.
-    Optional<String> masterPassword() throws IOException {
+    /// Whether a value of `--min-tls` allows TLS 1.0.
+    static boolean legacyTls(String version) throws IOException {
+        return switch (version.strip().replaceFirst("(?i)^TLS ?v?", "")) {
+            case "1", "1.0" -> true;
+            case "1.2" -> false;
+            default -> throw new IOException("--min-tls is 1.0 or 1.2");
+        };
+    }
+
+    /// The master's password or the OAuth credentials; empty if they stay as they are.
+    Optional<String> secret() throws IOException {
+        if (oauth.isPresent()) {
+            return Optional.of(OAuthCredentials.read(oauth.get()).json());
+        }
         if (masterPassword.isPresent()) {
             try (InputStream in = new FileInputStream(masterPassword.get().toFile())) {
                 return Optional.of(new String(TextFile.utf8(in.readNBytes(4096)), UTF_8)

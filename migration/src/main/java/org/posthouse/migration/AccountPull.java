@@ -46,6 +46,9 @@ final class AccountPull {
     /// @return the names there of the folders that could be opened and of which nothing was left out
     Set<String> run(boolean forced) throws IOException {
         load();
+        if (ReservedNames.repair(mail, byId.values())) {
+            load();
+        }
         List<RemoteFolders.Folder> folders = remote.wanted();
         List<RemoteImap.Status> status = pass.imap()
                 .status(folders.stream().map(RemoteFolders.Folder::name).toList());
@@ -155,7 +158,15 @@ final class AccountPull {
                     pass.progress().note(link.localName() + " was deleted here; make it again to have it copied.");
                 }
                 pass.progress().present(status.messages());
-                return true; // The user has deleted it here, and nothing has arrived there since.
+                // The user has deleted it here, and nothing has arrived there since.
+                if (pass.mode() == SyncMode.RETURN
+                        && !pass.imap().gmail()
+                        && state.pairs(link).size() < status.messages()) {
+                    pass.progress()
+                            .note(link.localName() + " stays on the old server: it has mail that was never copied.");
+                    return false;
+                }
+                return true;
             }
             state.remove(link);
             link = null;

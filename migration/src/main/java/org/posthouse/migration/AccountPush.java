@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.UserMail;
 
 /// Brings an account's new mail to the old server and, on the way back, all else that the user did here.
@@ -52,11 +53,15 @@ final class AccountPush {
         Set<FolderLink> alive = new HashSet<>(links.values());
         List<FolderLink> deleted = state.links().stream()
                 .filter(link -> returning && !alive.contains(link) && pulled.contains(link.remoteName()))
+                .filter(link -> remote.writable(link.remoteName()))
                 .sorted(Comparator.comparing(FolderLink::remoteName).reversed())
                 .toList();
         for (UserMail.Folder folder : folders) { // First: a new folder may have a name that this frees.
             FolderLink link = links.get(folder.id());
-            if (returning && link != null && !folder.name().equals(link.localName())) {
+            if (returning
+                    && link != null
+                    && remote.writable(link.remoteName())
+                    && !folder.name().equals(link.localName())) {
                 rename(state.current(link), folder.name());
             }
         }
@@ -82,6 +87,10 @@ final class AccountPush {
     }
 
     private void push(UserMail.Folder folder, FolderLink link) throws IOException {
+        if (!remote.writable(link.remoteName())) {
+            skipShared(folder, link);
+            return;
+        }
 
         if (returning) {
             subscribe(state.current(link), folder.subscribed());
@@ -89,9 +98,22 @@ final class AccountPush {
         new FolderPush(pass, folder, state.current(link)).run();
     }
 
+    /// Earlier releases copied Cyrus's shared folders. What the user has filed in such a copy cannot go back.
+    private void skipShared(UserMail.Folder folder, FolderLink link) throws IOException {
+        UidSet copied = UidSet.of(
+                state.pairs(link).stream().map(SyncState.Pair::localUid).toList());
+        int added = pass.messages(link, each -> !copied.contains(each.uid())).size();
+        if (returning && added > 0) {
+            throw new RemoteRefusal("it is not a personal folder on the old server; move the messages added here ("
+                    + added + ") to another folder");
+        }
+        state.put(link.withSentBelow(folder.uidNext()));
+        state.save();
+    }
+
     private FolderLink create(UserMail.Folder folder) throws IOException {
         String name = remote.remoteName(folder.name());
-        if (state.link(name).isPresent()) {
+        if (state.link(name).isPresent() || !remote.writable(name)) {
             throw new RemoteRefusal("another folder has its name there; rename it");
         }
         if (!remote.has(name) || freed.contains(name)) {
@@ -116,7 +138,7 @@ final class AccountPush {
         String from = link.remoteName();
         String to = remote.remoteName(localName);
         if (!from.equals(to)) {
-            if (!tryTo("RENAME " + RemoteImap.quote(from) + " " + RemoteImap.quote(to), link)) {
+            if (!remote.writable(to) || !tryTo("RENAME " + RemoteImap.quote(from) + " " + RemoteImap.quote(to), link)) {
                 return;
             }
             for (FolderLink each : state.links()) {

@@ -78,10 +78,14 @@ final class AccountSync {
                         : usual;
                 waited = waited.plus(time);
                 String why = server.url() + ": " + ProviderTls.reason(e);
+                // Microsoft 365 says this when it throttles, but also when the application lacks access.
+                boolean noAccess =
+                        who.oauth().isPresent() && progress.steps() == 0 && why.contains(RemoteThrottled.NOT_CONNECTED);
+                why += noAccess ? "; or the mailbox has IMAP turned off, or the application lacks FullAccess" : "";
                 if (e instanceof RemoteRefusal
                         || e instanceof SSLHandshakeException
                         || waited.compareTo(patience) > 0
-                        || (tries >= TRIES_MAX && !(e instanceof RemoteThrottled))) {
+                        || (tries >= TRIES_MAX && (noAccess || !(e instanceof RemoteThrottled)))) {
                     throw new IOException(why, e);
                 }
                 progress.waiting(why + "; trying again in " + time.toSeconds() + " s");

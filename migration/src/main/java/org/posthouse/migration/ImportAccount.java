@@ -90,6 +90,14 @@ public record ImportAccount(
                 .orElse(RemoteServer.at(url));
     }
 
+    /// Whether the old server checks a user's password. One that is opened with OAuth is never asked.
+    public static boolean checksPassword(ClusterImage image, User user) {
+        return MovingUsers.passwordThere(image, user)
+                && of(image, user)
+                        .filter(account -> server(image, account.server).oauth())
+                        .isEmpty();
+    }
+
     /// Sealed; `""` for none.
     public static String secret(ClusterImage image, String table, String key) {
         return image.registry().get(table, key).map(Registry.Entry::secret).orElse("");

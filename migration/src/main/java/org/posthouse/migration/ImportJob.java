@@ -35,6 +35,7 @@ final class ImportJob {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final ImportNode node;
+    private final RemoteSecrets secrets;
     private final InstantSource clock;
     private final User user;
     private final ImportAccount account;
@@ -45,8 +46,15 @@ final class ImportJob {
     private final ImportProgress progress = new ImportProgress();
     private final AccountSync sync;
 
-    ImportJob(ImportNode node, InstantSource clock, User user, ImportAccount account, MailStore store) {
+    ImportJob(
+            ImportNode node,
+            RemoteSecrets secrets,
+            InstantSource clock,
+            User user,
+            ImportAccount account,
+            MailStore store) {
         this.node = node;
+        this.secrets = secrets;
         this.clock = clock;
         this.user = user;
         this.account = account;
@@ -145,7 +153,7 @@ final class ImportJob {
     }
 
     private void check() throws IOException {
-        Optional<RemoteCredentials> who = RemoteLogins.credentials(node, user, account);
+        Optional<RemoteCredentials> who = secrets.credentials(user, account);
         try (RemoteImap imap = new RemoteImap(server)) {
             if (who.isPresent()) {
                 imap.logIn(who.get());
@@ -203,14 +211,13 @@ final class ImportJob {
         }
         RemoteUrl url = RemoteUrl.parse("pop3", server.pop3());
         try (OldServer old = new OldServer()) {
-            RemoteCredentials who = RemoteLogins.own(node, user, account)
+            RemoteCredentials who = (server.oauth() ? secrets.credentials(user, account) : secrets.own(user, account))
                     .orElseThrow(() -> new IOException("the user has not logged in yet"));
-            old.connect(
-                    url.host(),
-                    url.port(),
-                    url.implicitTls(),
-                    ProviderTls.context(server.authorities()).getSocketFactory());
-            UidlImport.carry(store, user.address(), old.messages(who.name(), who.password()));
+            old.connect(url.host(), url.port(), url.implicitTls(), server.tls());
+            UidlImport.carry(
+                    store,
+                    user.address(),
+                    who.oauth().isPresent() ? old.messages(who.xoauth2()) : old.messages(who.name(), who.password()));
         } catch (IOException e) {
             progress.note(
                     "POP3 UIDLs were not copied (" + ProviderTls.reason(e) + "); see 'posthouse user import-uidls'.");
@@ -225,10 +232,10 @@ final class ImportJob {
 
     private void pass(SyncMode mode) throws IOException {
         sync.run(
-                RemoteLogins.credentials(node, user, account)
+                secrets.credentials(user, account)
                         .orElseThrow(() -> new IOException(
-                                "no password for the old server is known: give one or --master-user to 'posthouse"
-                                        + " import imap'"
+                                "no password for the old server is known: give one, --master-user or --oauth to"
+                                        + " 'posthouse import imap'"
                                         + (account.stage() == Stage.HERE ? "" : ", or have the user log in"))),
                 mode);
     }

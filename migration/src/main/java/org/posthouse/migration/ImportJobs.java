@@ -17,7 +17,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
-import org.posthouse.cluster.MovingUsers;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.cluster.UpdateRegistry.Write;
@@ -39,6 +38,7 @@ public final class ImportJobs {
     private final ImportNode node;
     private final InstantSource clock;
     private final Executor threads;
+    private final RemoteSecrets secrets;
     private final Map<String, Account> accounts = new LinkedHashMap<>(); // by User.storedAs
     private final Map<String, Account> running = new HashMap<>(); // the same
     private final Map<String, Integer> lanes = new HashMap<>(); // jobs by server and kind
@@ -67,6 +67,7 @@ public final class ImportJobs {
         this.node = node;
         this.clock = clock;
         this.threads = threads;
+        this.secrets = new RemoteSecrets(node, clock);
     }
 
     /// Starts what is due, and ends what is not wanted. To be called a few times a second, by one thread.
@@ -177,7 +178,7 @@ public final class ImportJobs {
             one.due = clock.instant().plus(SOON);
             return;
         }
-        ImportJob job = new ImportJob(node, clock, one.user, entry, store);
+        ImportJob job = new ImportJob(node, secrets, clock, one.user, entry, store);
         User user = one.user;
         long version = one.version;
         one.job = job;
@@ -220,7 +221,7 @@ public final class ImportJobs {
                 ClusterImage image = node.image();
                 if (age.compareTo(ImportAccount.WAY_BACK) > 0
                         && job.wanted()
-                        && !MovingUsers.passwordThere(image, user)) {
+                        && !ImportAccount.checksPassword(image, user)) {
                     node.submit(new UpdateRegistry(ImportAccount.removal(image, user.storedAs()), ""));
                 }
             }

@@ -47,11 +47,11 @@ public record ImportRequests(ClusterImage image, Instant now) {
 
     /// Stores how a server is used.
     ///
-    /// @param masterPassword sealed; empty for the one known
+    /// @param masterPassword or the OAuth credentials, sealed; empty for the one known
     public Write server(RemoteServer server, Optional<String> masterPassword) {
         return Write.put(ImportAccount.SERVERS, server.url(), ImportJson.write(server))
                 .withSecret(
-                        server.masterUser().isEmpty()
+                        !server.opensAll()
                                 ? ""
                                 : masterPassword.orElse(
                                         ImportAccount.secret(image, ImportAccount.SERVERS, server.url())));

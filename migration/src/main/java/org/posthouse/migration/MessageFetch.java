@@ -3,6 +3,7 @@ package org.posthouse.migration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.DigestInputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class MessageFetch {
     private final NavigableMap<Long, Flags> wanted;
     private final ContentMatch known;
     private final FolderWriter writer;
+    private final List<Long> unconverted = new ArrayList<>();
     private boolean gap;
     private boolean complete = true;
 
@@ -55,7 +57,14 @@ final class MessageFetch {
                     single();
                 }
             }
-            return complete;
+            if (!unconverted.isEmpty()) {
+                pass.progress()
+                        .problem(link.localName() + ": Exchange sent its 'retrieval failed' notice instead of "
+                                + unconverted.size()
+                                + " of the messages. Export them with Outlook, or --exclude a calendar or contacts folder. UID "
+                                + UidSet.of(unconverted));
+            }
+            return complete && unconverted.isEmpty();
         } catch (IOException e) {
             if (!wanted.isEmpty() && !(e instanceof RemoteThrottled)) {
                 pass.progress().brokeAt(next());
@@ -137,6 +146,10 @@ final class MessageFetch {
             return;
         }
         Flags flags = wanted.remove(uid);
+        if (body.bytes instanceof NewBody.Inline(byte[] small) && RetrievalNotice.is(small)) {
+            unconverted.add(uid);
+            return;
+        }
         Optional<UserMail.Message> same =
                 body.digest.isEmpty() ? Optional.empty() : known.take(body.bytes.length(), body.digest);
         if (same.isPresent()) {

@@ -5,14 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import org.posthouse.directory.ProviderTls;
+import org.posthouse.pop3.OldServer;
 import org.posthouse.wire.SocketDeadline;
 import org.posthouse.wire.WireReader;
 
@@ -25,13 +23,14 @@ final class RemoteConnection implements Closeable {
 
     private final Socket plain = new Socket();
     private final RemoteUrl url;
-    private final List<String> authorities;
-    private Socket socket = plain;
+    private final RemoteTls tls;
+    private boolean secure;
     private WireReader in;
+    private OutputStream out;
 
-    RemoteConnection(RemoteUrl url, List<String> authorities) {
+    RemoteConnection(RemoteUrl url, RemoteTls tls) {
         this.url = url;
-        this.authorities = authorities;
+        this.tls = tls;
     }
 
     void connect() throws IOException {
@@ -39,6 +38,7 @@ final class RemoteConnection implements Closeable {
         plain.setTcpNoDelay(true);
         silenceLimit(SILENCE_MAX);
         in = new WireReader(plain.getInputStream());
+        out = plain.getOutputStream();
         if (url.implicitTls()) {
             startTls();
         }
@@ -49,7 +49,7 @@ final class RemoteConnection implements Closeable {
     }
 
     boolean secure() {
-        return socket != plain;
+        return secure;
     }
 
     /// Goes on in TLS if the server has agreed. Without, only a server on this machine gets a password.
@@ -62,14 +62,10 @@ final class RemoteConnection implements Closeable {
     }
 
     private void startTls() throws IOException {
-        SSLSocket layered = (SSLSocket)
-                ProviderTls.context(authorities).getSocketFactory().createSocket(plain, url.host(), url.port(), true);
-        SSLParameters parameters = layered.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        layered.setSSLParameters(parameters);
-        layered.startHandshake();
-        socket = layered;
-        in = new WireReader(layered.getInputStream());
+        OldServer.Streams streams = tls.start(plain, url.host());
+        in = new WireReader(streams.in());
+        out = streams.out();
+        secure = true;
     }
 
     String line() throws IOException {
@@ -90,7 +86,7 @@ final class RemoteConnection implements Closeable {
 
     void write(byte[] bytes) throws IOException {
         try (SocketDeadline deadline = new SocketDeadline(SILENCE_MAX, plain)) {
-            socket.getOutputStream().write(bytes);
+            out.write(bytes);
             deadline.cancel();
         }
     }

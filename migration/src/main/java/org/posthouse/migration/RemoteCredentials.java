@@ -2,12 +2,31 @@ package org.posthouse.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.util.Base64;
+import java.util.Optional;
+import org.posthouse.directory.OAuthClient;
 
 /// A log-in at an old server.
 ///
 /// @param actingFor whose account a master user wants, else `""`
-record RemoteCredentials(String actingFor, String name, String password) {
+/// @param oauth supplies a token for each connection, instead of the password
+record RemoteCredentials(String actingFor, String name, String password, Optional<OAuthClient> oauth) {
+    RemoteCredentials(String actingFor, String name, String password) {
+        this(actingFor, name, password, Optional.empty());
+    }
+
+    /// The SASL XOAUTH2 response, in base64. Failures have no cause, which would hide that the token endpoint failed.
+    String xoauth2() throws IOException {
+        try {
+            return oauth.orElseThrow().xoauth2(name);
+        } catch (IOException e) {
+            throw e instanceof OAuthClient.DeniedException
+                    ? new RemoteRefusal(e.getMessage())
+                    : new IOException(e.getMessage());
+        }
+    }
+
     /// RFC 4616, in base64.
     String plain() {
         return Base64.getEncoder().encodeToString((actingFor + '\0' + name + '\0' + password).getBytes(UTF_8));
@@ -15,7 +34,7 @@ record RemoteCredentials(String actingFor, String name, String password) {
 
     /// Refuses what would be read as more than one field or command.
     void check() throws RemoteRefusal {
-        if (password.isEmpty()
+        if ((password.isEmpty() && oauth.isEmpty())
                 || (actingFor + name + password).chars().anyMatch(c -> c == 0 || c == '\r' || c == '\n')) {
             throw new RemoteRefusal("the password is empty or holds a line end");
         }

@@ -26,10 +26,10 @@ final class RemoteFolders {
 
     private final boolean gmail;
     private final Map<String, List<String>> listed;
-    private final List<String> foreign = new ArrayList<>(); // prefixes of others' and shared folders
     private final Set<String> selectable = new HashSet<>();
+    private final Set<String> personalNames = new HashSet<>(); // before ReservedNames
     private final List<Folder> wanted = new ArrayList<>();
-    private String prefix = "";
+    private RemoteNamespaces namespaces = RemoteNamespaces.DEFAULT;
     private String separator = "/";
 
     /// @param name as the server writes it
@@ -44,7 +44,7 @@ final class RemoteFolders {
     RemoteFolders(RemoteImap imap, List<String> excluded, ImportProgress progress) throws IOException {
         gmail = imap.gmail();
         if (imap.offers("NAMESPACE")) {
-            imap.run("NAMESPACE", this::namespaces);
+            imap.run("NAMESPACE", each -> namespaces = each.is("NAMESPACE") ? RemoteNamespaces.of(each) : namespaces);
         }
         boolean extended = imap.offers("SPECIAL-USE") && imap.offers("LIST-EXTENDED");
         listed = list(imap, "LIST", extended ? " RETURN (SPECIAL-USE)" : "");
@@ -59,12 +59,16 @@ final class RemoteFolders {
                 return;
             }
             selectable.add(name);
-            String local = localName(name);
+            String plain = localName(name);
+            String local = ReservedNames.local(plain);
+            if (writable(name)) {
+                personalNames.add(plain);
+            }
             boolean allMail = gmail && attributes.contains("\\all");
-            if (Stream.of(local, decode(name)).anyMatch(one -> excluded.stream().anyMatch(top -> below(one, top)))) {
+            if (Stream.of(plain, decode(name)).anyMatch(one -> excluded.stream().anyMatch(top -> below(one, top)))) {
                 return;
             }
-            if (foreign.stream().anyMatch(name::startsWith)) {
+            if (namespaces.isForeign(name, separator)) {
                 progress.note("Shared folders and those of other users are left out.");
             } else if (!allMail
                     && Stream.of("\\all", "\\flagged", "\\important").anyMatch(attributes::contains)) {
@@ -97,12 +101,18 @@ final class RemoteFolders {
         return listed.containsKey(name);
     }
 
-    /// What a folder made here is called there.
+    /// Whether it is in the personal namespace. No other folder is ever changed.
+    boolean writable(String name) {
+        return namespaces.isPersonal(name, separator);
+    }
+
+    /// What a folder made here is called there: with `_` in front if it would fall into another namespace.
     String remoteName(String local) {
-        String name = Stream.of(local.split("/"))
+        String name = Stream.of(ReservedNames.original(local, personalNames).split("/"))
                 .map(level -> level.replace(separator, "_"))
                 .collect(Collectors.joining(separator));
-        return prefix + MailboxNames.encode(name);
+        String encoded = MailboxNames.encode(name);
+        return namespaces.prefix() + (writable(namespaces.prefix() + encoded) ? "" : "_") + encoded;
     }
 
     /// Whether a name there is that of `top`, or of a folder below it.
@@ -113,7 +123,7 @@ final class RemoteFolders {
 
     /// Whether RENAME of `top` takes it along.
     boolean movesWith(String name, String top) {
-        return (name + separator).startsWith(top + separator);
+        return writable(name) && (name + separator).startsWith(top + separator);
     }
 
     /// Some servers send UTF-8, or a bare `&`.
@@ -126,6 +136,7 @@ final class RemoteFolders {
     }
 
     private String localName(String name) {
+        String prefix = namespaces.prefix();
         String own = decode(name.startsWith(prefix) ? name.substring(prefix.length()) : name);
         return MailboxNames.canonical(Stream.of((gmail ? own.replaceFirst("^\\[(Gmail|Google Mail)]/", "") : own)
                         .split(Pattern.quote(separator), -1))
@@ -138,22 +149,6 @@ final class RemoteFolders {
                 .filter(use -> attributes.contains(use.toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .orElse("");
-    }
-
-    /// RFC 2342: personal, other users', shared.
-    private void namespaces(ImapResponse response) {
-        if (response.is("NAMESPACE")) {
-            prefix = prefixes(response.value(0)).findFirst().orElse("");
-            foreign.clear();
-            Stream.concat(prefixes(response.value(1)), prefixes(response.value(2)))
-                    .filter(other -> !prefix.startsWith(other))
-                    .forEach(foreign::add);
-        }
-    }
-
-    private static Stream<String> prefixes(Object namespaces) {
-        return ImapResponse.list(namespaces).stream()
-                .flatMap(each -> ImapResponse.strings(each).stream().limit(1));
     }
 
     /// Attributes in lower case, by name.

@@ -55,7 +55,7 @@ final class RemoteImap implements Closeable {
     }
 
     RemoteImap(RemoteServer server) throws IOException {
-        connection = new RemoteConnection(RemoteUrl.parse("imap", server.url()), server.authorities());
+        connection = new RemoteConnection(RemoteUrl.parse("imap", server.url()), server.tls());
     }
 
     /// Up to where a password can be sent.
@@ -84,19 +84,45 @@ final class RemoteImap implements Closeable {
         who.check();
         connect();
         try (SocketDeadline deadline = new SocketDeadline(RemoteConnection.LOGIN_WITHIN, connection)) {
-            String tag;
-            if (who.actingFor().isEmpty() && !offers("LOGINDISABLED")) {
-                tag = "p" + ++tags;
-                connection.send(argument(argument(tag + " LOGIN", who.name()), who.password()));
-            } else {
-                tag = send("AUTHENTICATE PLAIN");
-                proceed("the log-in");
-                connection.send(who.plain());
-            }
-            learnCapabilities(ok(await(tag, ImapResponse.Bodies.NONE, _ -> {}), "the log-in of " + who)
-                    .code("CAPABILITY"));
+            ImapResponse done = who.oauth().isPresent() ? sendToken(who) : sendPassword(who);
+            learnCapabilities(done.code("CAPABILITY"));
             deadline.cancel();
         }
+    }
+
+    private ImapResponse sendPassword(RemoteCredentials who) throws IOException {
+        String tag;
+        if (who.actingFor().isEmpty() && !offers("LOGINDISABLED")) {
+            tag = "p" + ++tags;
+            connection.send(argument(argument(tag + " LOGIN", who.name()), who.password()));
+        } else {
+            tag = send("AUTHENTICATE PLAIN");
+            proceed("the log-in" + oauthHint());
+            connection.send(who.plain());
+        }
+        return ok(await(tag, ImapResponse.Bodies.NONE, _ -> {}), "the log-in of " + who + oauthHint());
+    }
+
+    private String oauthHint() {
+        return offers("AUTH=XOAUTH2") ? " (it may require --oauth)" : "";
+    }
+
+    private ImapResponse sendToken(RemoteCredentials who) throws IOException {
+        String response = who.xoauth2();
+        String tag = send("AUTHENTICATE XOAUTH2" + (offers("SASL-IR") ? " " + response : ""));
+        if (!offers("SASL-IR")) {
+            proceed("OAuth");
+            connection.send(response);
+        }
+        ImapResponse done = await("", ImapResponse.Bodies.NONE, _ -> {});
+        if (done.tag().equals("+")) { // Gmail sends an error as a challenge.
+            connection.send("");
+            done = await(tag, ImapResponse.Bodies.NONE, _ -> {});
+        }
+        if (!done.is("OK")) {
+            who.oauth().orElseThrow().rejected(who.name());
+        }
+        return ok(done, "the OAuth token for " + who);
     }
 
     /// @return what is still to be sent of a command with one more argument

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
-import org.posthouse.cluster.MovingUsers;
-import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.UpdateRegistry;
 import org.posthouse.directory.ExternalPasswords;
 import org.posthouse.directory.ImportedPasswords;
@@ -40,18 +39,20 @@ public final class RemoteLogins implements ExternalPasswords {
     private final ImportNode node;
     private final PasswordVerifier hashes;
     private final ImportedPasswords renewals;
+    private final RemoteSecrets secrets;
     private final Semaphore checks = new Semaphore(CHECKS_MAX);
 
     /// For one node.
     public RemoteLogins(ImportNode node, PasswordVerifier hashes) {
         this.node = node;
         this.hashes = hashes;
+        this.secrets = new RemoteSecrets(node, InstantSource.system());
         this.renewals = new ImportedPasswords(hashes, () -> node.image().id(), node::submit);
     }
 
     @Override
     public boolean checks(User user) {
-        return MovingUsers.passwordThere(node.image(), user);
+        return ImportAccount.checksPassword(node.image(), user);
     }
 
     @Override
@@ -104,7 +105,7 @@ public final class RemoteLogins implements ExternalPasswords {
         try {
             if ((server.masterUser().isEmpty() || !server.pop3().isEmpty())
                     && ImportAccount.of(image, user).equals(Optional.of(checked))
-                    && !own(node, user, checked)
+                    && !secrets.own(user, checked)
                             .map(RemoteCredentials::password)
                             .equals(Optional.of(password))) {
                 node.submit(new UpdateRegistry(checked.writes(image, user, node.seal(password)), ""));
@@ -112,29 +113,6 @@ public final class RemoteLogins implements ExternalPasswords {
         } catch (IOException e) {
             LOG.info("The old password of {} is kept at a later log-in: {}", user.address(), e.getMessage());
         }
-    }
-
-    /// The master user's, or the user's own.
-    static Optional<RemoteCredentials> credentials(ImportNode node, User user, ImportAccount account)
-            throws IOException {
-        ClusterImage image = node.image();
-        String master = ImportAccount.secret(image, ImportAccount.SERVERS, account.server());
-        return master.isEmpty()
-                ? own(node, user, account)
-                : Optional.of(
-                        ImportAccount.server(image, account.server()).asMaster(account.login(), node.open(master)));
-    }
-
-    static Optional<RemoteCredentials> own(ImportNode node, User user, ImportAccount account) throws IOException {
-        String sealed = node.image()
-                .registry()
-                .get(ImportAccount.TABLE, user.storedAs())
-                .filter(entry -> ImportAccount.of(entry).server().equals(account.server()))
-                .map(Registry.Entry::secret)
-                .orElse("");
-        return sealed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new RemoteCredentials("", account.login(), node.open(sealed)));
     }
 
     /// What becomes of a right log-in; empty if the mailbox is here. One during a move waits for its end.
@@ -171,7 +149,8 @@ public final class RemoteLogins implements ExternalPasswords {
         ImportAccount account = account(user);
         RemoteServer server = ImportAccount.server(node.image(), account.server());
         // A token or an app password means nothing there.
-        if (attempt.credentials().secret() instanceof Secret.Password(String password)
+        if (!server.oauth()
+                && attempt.credentials().secret() instanceof Secret.Password(String password)
                 && (user.ldap().isPresent() ? server.masterUser().isEmpty() : isKnown(user, password))) {
             try {
                 Upstream upstream =
@@ -182,7 +161,7 @@ public final class RemoteLogins implements ExternalPasswords {
                 LOG.info("{} is logged in with the password that is kept, since {}", user.address(), e.getMessage());
             }
         }
-        RemoteCredentials kept = credentials(node, user, account)
+        RemoteCredentials kept = secrets.credentials(user, account)
                 .orElseThrow(() -> new IOException("no password for the old server is known"));
         return open(server, protocol, kept, attempt.tag());
     }
@@ -211,30 +190,32 @@ public final class RemoteLogins implements ExternalPasswords {
             throw new IOException("the old server's POP3 is not known; name it by 'posthouse user point --pop3'");
         }
         who.check();
-        RemoteConnection connection =
-                new RemoteConnection(RemoteUrl.parse("pop3", server.pop3()), server.authorities());
+        RemoteConnection connection = new RemoteConnection(RemoteUrl.parse("pop3", server.pop3()), server.tls());
         try (SocketDeadline deadline = new SocketDeadline(RemoteConnection.LOGIN_WITHIN, connection)) {
             connection.connect();
-            expectPositive(connection);
+            expect(connection, "+");
             if (!connection.secure()) {
                 connection.send("STLS");
                 connection.upgrade(connection.line().startsWith("+OK"));
             }
-            for (String line : who.actingFor().isEmpty()
-                    ? List.of("USER " + who.name(), "PASS " + who.password())
-                    : List.of("AUTH PLAIN", who.plain())) {
-                connection.write((line + "\r\n").getBytes(UTF_8));
-                expectPositive(connection);
-            }
+            List<String> login = who.oauth().isPresent()
+                    ? List.of("AUTH XOAUTH2", who.xoauth2())
+                    : who.actingFor().isEmpty()
+                            ? List.of("USER " + who.name(), "PASS " + who.password())
+                            : List.of("AUTH PLAIN", who.plain());
+            connection.write((login.getFirst() + "\r\n").getBytes(UTF_8));
+            expect(connection, "+");
+            connection.write((login.getLast() + "\r\n").getBytes(UTF_8));
+            expect(connection, "+OK");
             connection.silenceLimit(IDLE_MAX);
             deadline.cancel();
             return new Session(connection, "+OK Logged in");
         }
     }
 
-    private static void expectPositive(RemoteConnection connection) throws IOException {
+    private static void expect(RemoteConnection connection, String start) throws IOException {
         String line = connection.line();
-        if (!line.startsWith("+")) {
+        if (!line.startsWith(start)) {
             throw new RemoteRefusal("it refuses the log-in: " + LogText.quoted(line));
         }
     }

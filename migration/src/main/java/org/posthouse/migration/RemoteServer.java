@@ -2,13 +2,16 @@ package org.posthouse.migration;
 
 import java.util.List;
 
-/// How an old server is used. Its entry in the registry has the master's password as its secret.
+/// How an old server is used. Its entry in the registry has the master's password or the OAuth credentials as
+/// its secret.
 ///
 /// @param authorities whose certificates are trusted, in base64; none for the system's
 /// @param masterUser who may log in for everybody, or `""`; with `%u` or `%n` in it, the whole login name for that
 /// @param pop3 the URL of its POP3, or `""`
 /// @param excluded folders that are left out, with those below them
 /// @param connections how many accounts each node copies at once
+/// @param legacyTls whether TLS 1.0 is allowed
+/// @param oauth whether accounts are opened with OAuth tokens
 public record RemoteServer(
         String url,
         List<String> authorities,
@@ -16,7 +19,9 @@ public record RemoteServer(
         String pop3,
         Labels labels,
         List<String> excluded,
-        int connections) {
+        int connections,
+        boolean legacyTls,
+        boolean oauth) {
     /// What becomes of Gmail's labels.
     public enum Labels {
         /// One copy, in the first folder that shows it, with its labels as keywords.
@@ -27,7 +32,16 @@ public record RemoteServer(
 
     /// With nothing set.
     public static RemoteServer at(String url) {
-        return new RemoteServer(url, List.of(), "", "", Labels.KEYWORDS, List.of(), 4);
+        return new RemoteServer(url, List.of(), "", "", Labels.KEYWORDS, List.of(), 4, false, false);
+    }
+
+    /// Whether its secret opens every account.
+    public boolean opensAll() {
+        return oauth || !masterUser.isEmpty();
+    }
+
+    RemoteTls tls() {
+        return new RemoteTls(authorities, legacyTls);
     }
 
     /// A pattern with a name for `%u`, and its part before `@` for `%n`.

@@ -10,9 +10,11 @@ import org.posthouse.wire.LogText;
 final class RemoteThrottled extends IOException {
     private static final long serialVersionUID = 1;
 
+    static final String NOT_CONNECTED = "authenticated but not connected";
+
     /// RFC 5530's codes, and Gmail's and Exchange's words.
     private static final Pattern SIGNS = Pattern.compile("(?i)\\[(LIMIT|UNAVAILABLE|INUSE|THROTTLED)]|is throttled"
-            + "|bandwidth limits|too many simultaneous|server unavailable|authenticated but not connected");
+            + "|bandwidth limits|too many simultaneous|server unavailable|" + NOT_CONNECTED);
 
     private static final Pattern BACKOFF = Pattern.compile("(?i)backoff time: (\\d{1,7}) milli");
 

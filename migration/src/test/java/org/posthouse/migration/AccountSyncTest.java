@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -20,11 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.directory.OAuthClient;
+import org.posthouse.directory.OAuthCredentials;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.DeletedMail;
 import org.posthouse.mailstore.StoreMemory;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.testkit.TokenEndpoint;
 
 class AccountSyncTest {
     private static final StoreMemory MEMORY = new StoreMemory();
@@ -37,6 +42,7 @@ class AccountSyncTest {
     private RemoteServer server = RemoteServer.at(old.url());
 
     private boolean forced;
+    private RemoteCredentials who = new RemoteCredentials("", "ann", "secret");
 
     AccountSyncTest() throws IOException {}
 
@@ -63,7 +69,7 @@ class AccountSyncTest {
         if (forced) {
             sync.force();
         }
-        sync.run(new RemoteCredentials("", "ann", "secret"), mode);
+        sync.run(who, mode);
         return progress.report(0, ImportReport.State.DONE, "");
     }
 
@@ -163,7 +169,8 @@ class AccountSyncTest {
         old.once("NAMESPACE", usual -> "* NAMESPACE ((\"INBOX.\" \".\")) NIL ((\"shared.\" \".\"))\r\n" + usual);
         Stream.of("INBOX.B&APw-ro.1/2", "INBOX.B&APw-ro.1_2", "INBOX.R&D", "INBOX.Calendar.Old", "shared.All")
                 .forEach(name -> old.folder(name).put(1, "m"));
-        server = new RemoteServer(old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of("calendar"), 1);
+        server = new RemoteServer(
+                old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of("calendar"), 1, false, false);
         sync(SyncMode.COPY);
         assertThat(here.all()).containsExactly("Büro/1_2 1 m", "Büro/1_2 2 1 m", "R&D 1 m");
     }
@@ -269,7 +276,7 @@ class AccountSyncTest {
         old.folder("[Gmail]").attributes = "\\Noselect";
         old.folder("[Gmail]/Starred").put(1, "both").attributes = "\\Flagged";
         old.folder("[Gmail]/All Mail").put(1, "both").put(2, "archived").attributes = "\\All";
-        server = new RemoteServer(old.url(), List.of(), "", "", labels, List.of(), 1);
+        server = new RemoteServer(old.url(), List.of(), "", "", labels, List.of(), 1, false, false);
         sync(SyncMode.COPY);
         assertThat(sync(SyncMode.COPY).copied()).isZero();
         assertThat(here.all()).containsExactly(expected.split(";"));
@@ -349,6 +356,79 @@ class AccountSyncTest {
         assertThat(here.folder("INBOX").uidValidity()).isEqualTo(14);
         sync(SyncMode.RETURN);
         assertThat(old.all()).containsExactly("INBOX 1 a", "INBOX 4 here", "INBOX 5 late");
+    }
+
+    @Test
+    void aNewNameNeverLeadsIntoAnotherNamespace() throws IOException {
+        old.extensions = " NAMESPACE";
+        old.script = (command, usual) ->
+                (command.equals("NAMESPACE") ? "* NAMESPACE ((\"\" \"/\")) NIL ((\"Team/\" \"/\"))\r\n" : "") + usual;
+        Stream.of("Team", "Team/All", "Teams").forEach(name -> old.folder(name).put(1, "m"));
+        sync(SyncMode.CUT_OVER);
+        assertThat(here.all()).containsExactly("Teams 1 m");
+        here.add("Team/All", "private");
+        here.mail().execute(new Action.Rename(here.mail().user(), "Teams", "Team/Mine"));
+        assertThat(sync(SyncMode.RETURN).problems()).isEmpty();
+        assertThat(old.all()).containsExactly("Team 1 m", "Team/All 1 m", "_Team/All 1 private", "_Team/Mine 1 m");
+        assertThat(sync(SyncMode.REMOTE).copied()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Retrieval using the IMAP4 protocol failed for the following\r\n message: 2",
+                "=?utf-8?Q?=C3=89chec_du_protocole_IMAP4?=: 2"
+            })
+    void exchangesNoticeIsNotTheMessage(String subject) throws IOException {
+        old.extensions = " CONDSTORE";
+        String notice = "From: Microsoft Exchange Server 2010\r\nSubject: " + subject + "\r\n\r\nSorry.";
+        FakeImap.Folder folder = old.folder("A")
+                .put(1, "From: ann@example.org\r\nSubject: FW: " + subject + "\r\n\r\n" + notice)
+                .put(2, notice)
+                .put(3, notice)
+                .put(4, "Received: by mx\r\n" + notice);
+        for (SyncMode mode : List.of(SyncMode.REMOTE, SyncMode.CUT_OVER)) {
+            assertThat(sync(mode).problems())
+                    .singleElement()
+                    .asString()
+                    .startsWith("A: Exchange sent")
+                    .endsWith("UID 2:3");
+            assertThat(here.folder("A").messages()).isEqualTo(2);
+        }
+        folder.put(2, "repaired");
+        assertThat(sync(SyncMode.FOLLOW_UP).copied()).isOne();
+        here.mail().execute(new Action.Delete(here.mail().user(), "A"));
+        sync(SyncMode.RETURN);
+        assertThat(old.folder("A").mail).as("the user never saw it").containsKey(3L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " SASL-IR"})
+    void aTokenThatExpiresDuringTheCopyIsReplaced(String extension) throws IOException {
+        try (TokenEndpoint provider = new TokenEndpoint()) {
+            var client = new OAuthClient(
+                    OAuthCredentials.parse(provider.serviceAccount()),
+                    () -> Instant.EPOCH.plusSeconds(3600L * Math.min(1, pauses.size())));
+            who = new RemoteCredentials("", "ann", "", Optional.of(client));
+            old.extensions = extension;
+            old.password = "token-1";
+            inbox.put(1, "a");
+            old.once("BODY.PEEK", _ -> {
+                old.password = "token-2";
+                return "* BYE Session invalidated - AccessTokenExpired\r\n" + FakeImap.HANG_UP;
+            });
+            sync(SyncMode.COPY);
+            assertSame();
+            old.password = "revoked";
+            assertThatThrownBy(() -> sync(SyncMode.COPY))
+                    .hasMessageContainingAll("OAuth token for ann", "Invalid credentials");
+            assertThat(pauses).hasSize(1);
+            old.password = "token-2";
+            old.script = (command, usual) ->
+                    command.startsWith("LIST") ? "$ BAD User is authenticated but not connected.\r\n" : usual;
+            assertThatThrownBy(() -> sync(SyncMode.COPY)).hasMessageContaining("FullAccess");
+            assertThat(pauses).hasSize(5);
+        }
     }
 
     @Test

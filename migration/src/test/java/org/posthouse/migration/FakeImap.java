@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -164,6 +165,7 @@ final class FakeImap implements AutoCloseable {
                             password.equals(quoted.size() > 1 ? quoted.get(1) : new String(literal(command), UTF_8))
                                     ? ""
                                     : "$ NO LOGIN failed.\r\n");
+                case "AUTHENTICATE" -> out.append(xoauth2(command));
                 case "LIST" ->
                     folders.forEach((name, folder) -> out.append("* LIST (%s) \"%s\" {%d}\r\n%s\r\n"
                             .formatted(folder.attributes, separator, name.length(), name)));
@@ -202,6 +204,18 @@ final class FakeImap implements AutoCloseable {
                 default -> {}
             }
             return out.toString();
+        }
+
+        /// Takes [#password] as the token, and refuses as Gmail does.
+        private String xoauth2(String command) throws IOException {
+            String[] words = command.split(" ", 3);
+            say(words.length == 3 ? "" : "+\r\n");
+            String response = new String(Base64.getDecoder().decode(words.length == 3 ? words[2] : line()), UTF_8);
+            if (response.matches("user=[^\1]+\1auth=Bearer " + password + "\1\1")) {
+                return "";
+            }
+            say("+ eyJzdGF0dXMiOiI0MDEifQ==\r\n");
+            return line().isEmpty() ? "$ NO Invalid credentials\r\n" : "$ BAD\r\n";
         }
 
         private byte[] literal(String command) throws IOException {

@@ -50,6 +50,7 @@ import org.posthouse.migration.ImportAccount.Stage;
 import org.posthouse.migration.ImportAccount.Task;
 import org.posthouse.session.Login;
 import org.posthouse.session.Upstream;
+import org.posthouse.testkit.TokenEndpoint;
 
 /// Moves, on one store and an image with the real decisions.
 class ImportJobsTest implements ImportNode {
@@ -205,7 +206,16 @@ class ImportJobsTest implements ImportNode {
             assertThat(point(RemoteServer.at(url), Optional.of(seal("secret"))).reason())
                     .contains("no trusted authority");
             assertThat(point(
-                                    new RemoteServer(url, trusted, "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1),
+                                    new RemoteServer(
+                                            url,
+                                            trusted,
+                                            "",
+                                            "",
+                                            RemoteServer.Labels.KEYWORDS,
+                                            List.of(),
+                                            1,
+                                            false,
+                                            false),
                                     Optional.empty())
                             .reason())
                     .contains("No subject alternative names");
@@ -213,6 +223,31 @@ class ImportJobsTest implements ImportNode {
         }
         assertThat(point(RemoteServer.at(old.url()), Optional.empty()).state()).isEqualTo(ImportReport.State.DONE);
         assertThat(old.commands).noneMatch(each -> each.startsWith("LOGIN"));
+    }
+
+    @Test
+    void oauthMovesAUserWithoutAnyPassword() throws IOException {
+        try (TokenEndpoint provider = new TokenEndpoint()) {
+            old.password = "token-1";
+            var server = new RemoteServer(
+                    old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1, false, true);
+            submit(UpdateRegistry.of(
+                    "",
+                    new ImportRequests(image, now).server(server, Optional.of(seal(provider.clientCredentials())))));
+            assertThat(point(server, Optional.empty()).state()).isEqualTo(ImportReport.State.DONE);
+            assertThat(logins.checks(user())).isFalse();
+            old.password = "token-2";
+            ((Login.Proxy) route().orElseThrow()).upstream().open("imap").close();
+            old.password = "token-1";
+            assertThat(ask(Task.MOVE_IN, false).copied()).isOne();
+            assertThat(provider.requests()).hasSize(2);
+            provider.answer(401, "{\"error\":\"invalid_client\"}");
+            assertThat(after(Duration.ofHours(1)).notes()).anyMatch(note -> note.contains("invalid_client"));
+            after(ImportAccount.WAY_BACK);
+            jobs.tick();
+            assertThat(image.registry().tables().values()).allMatch(Map::isEmpty);
+            assertThat(old.commands).noneMatch(each -> each.startsWith("LOGIN"));
+        }
     }
 
     private ImportReport point(RemoteServer server, Optional<String> password) throws IOException {

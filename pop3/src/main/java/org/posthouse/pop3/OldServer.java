@@ -4,15 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import org.posthouse.mail.Octets;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.WireReader;
@@ -24,19 +23,28 @@ public final class OldServer implements AutoCloseable {
     private static final int REPLY_BYTES_MAX = 16 << 20;
     private static final Duration REPLY_WITHIN = Duration.ofMinutes(2);
 
-    private Socket socket = new Socket();
+    private final Socket socket = new Socket();
     private WireReader in;
+    private OutputStream out;
     private long replyUntil;
     private int replyBytesLeft;
+
+    /// Starts TLS on a connection, and verifies that the certificate is trusted and names the host.
+    public interface Handshake {
+        Streams start(Socket plain, String host) throws IOException;
+    }
+
+    /// Both directions of a TLS connection.
+    public record Streams(InputStream in, OutputStream out) {}
 
     /// Connects, in TLS unless the server is on this machine and offers none.
     ///
     /// @param implicitTls whether TLS begins with the first byte, rather than by STLS
-    /// @param tls knows whom to trust; the certificate has to name the host
-    public void connect(String host, int port, boolean implicitTls, SSLSocketFactory tls) throws IOException {
+    public void connect(String host, int port, boolean implicitTls, Handshake tls) throws IOException {
         socket.connect(new InetSocketAddress(host, port), (int) REPLY_WITHIN.toMillis());
         socket.setSoTimeout((int) REPLY_WITHIN.toMillis());
         in = new WireReader(socket.getInputStream());
+        out = socket.getOutputStream();
         if (implicitTls) {
             startTls(host, tls);
         }
@@ -51,14 +59,10 @@ public final class OldServer implements AutoCloseable {
         }
     }
 
-    private void startTls(String host, SSLSocketFactory tls) throws IOException {
-        SSLSocket layered = (SSLSocket) tls.createSocket(socket, host, socket.getPort(), true);
-        SSLParameters parameters = layered.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        layered.setSSLParameters(parameters);
-        socket = layered;
-        layered.startHandshake();
-        in = new WireReader(layered.getInputStream());
+    private void startTls(String host, Handshake tls) throws IOException {
+        Streams secure = tls.start(socket, host);
+        in = new WireReader(secure.in);
+        out = secure.out;
     }
 
     /// Logs in, reads, and logs out.
@@ -67,6 +71,21 @@ public final class OldServer implements AutoCloseable {
         expectOk("the user");
         send("PASS " + password);
         expectOk("the log-in");
+        return read();
+    }
+
+    /// The same with a SASL XOAUTH2 response, in Base64.
+    public List<UidlImport.Old> messages(String xoauth2) throws IOException {
+        send("AUTH XOAUTH2");
+        if (!status().startsWith("+")) {
+            throw new IOException("it does not offer XOAUTH2");
+        }
+        send(xoauth2);
+        expectOk("the log-in");
+        return read();
+    }
+
+    private List<UidlImport.Old> read() throws IOException {
         send("CAPA");
         boolean pipelines = status().startsWith("+OK") && lines().stream().anyMatch("PIPELINING"::equalsIgnoreCase);
         send("UIDL");
@@ -96,7 +115,7 @@ public final class OldServer implements AutoCloseable {
     }
 
     private void send(String line) throws IOException {
-        socket.getOutputStream().write((line + "\r\n").getBytes(UTF_8));
+        out.write((line + "\r\n").getBytes(UTF_8));
     }
 
     private void expectOk(String what) throws IOException {

@@ -1,0 +1,59 @@
+package org.posthouse.migration;
+
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Registry;
+import org.posthouse.directory.OAuthClient;
+import org.posthouse.directory.OAuthCredentials;
+
+/// The stored credentials for old servers. Keeps each server's OAuth client, which caches its tokens.
+final class RemoteSecrets {
+    private final ImportNode node;
+    private final InstantSource clock;
+    private final Map<String, OAuthClient> clients = new ConcurrentHashMap<>(); // by sealed credentials
+
+    RemoteSecrets(ImportNode node, InstantSource clock) {
+        this.node = node;
+        this.clock = clock;
+    }
+
+    /// Those that open every account, or else the user's own.
+    Optional<RemoteCredentials> credentials(User user, ImportAccount account) throws IOException {
+        ClusterImage image = node.image();
+        String sealed = ImportAccount.secret(image, ImportAccount.SERVERS, account.server());
+        if (sealed.isEmpty()) {
+            return own(user, account);
+        }
+        RemoteServer server = ImportAccount.server(image, account.server());
+        return Optional.of(
+                server.oauth()
+                        ? new RemoteCredentials("", account.login(), "", Optional.of(client(image, sealed)))
+                        : server.asMaster(account.login(), node.open(sealed)));
+    }
+
+    Optional<RemoteCredentials> own(User user, ImportAccount account) throws IOException {
+        String sealed = node.image()
+                .registry()
+                .get(ImportAccount.TABLE, user.storedAs())
+                .filter(entry -> ImportAccount.of(entry).server().equals(account.server()))
+                .map(Registry.Entry::secret)
+                .orElse("");
+        return sealed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RemoteCredentials("", account.login(), node.open(sealed)));
+    }
+
+    private OAuthClient client(ClusterImage image, String sealed) throws IOException {
+        clients.keySet()
+                .retainAll(image.registry().table(ImportAccount.SERVERS).values().stream()
+                        .map(Registry.Entry::secret)
+                        .toList());
+        OAuthCredentials credentials = OAuthCredentials.parse(node.open(sealed));
+        return clients.computeIfAbsent(sealed, _ -> new OAuthClient(credentials, clock));
+    }
+}

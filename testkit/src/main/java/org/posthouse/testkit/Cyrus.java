@@ -1,0 +1,116 @@
+package org.posthouse.testkit;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A throw-away Cyrus IMAP on a loopback port, with the namespaces of Debian's configuration. Every password is right;
+/// `admin` creates the mailboxes. Its packages conflict with Dovecot's, so they are unpacked to `/opt/cyrus`.
+public final class Cyrus implements AutoCloseable {
+    private static final Path ROOT = Path.of("/opt/cyrus");
+    private static final Path PROGRAMS = ROOT.resolve("usr/lib/cyrus/bin");
+
+    private final InetSocketAddress imap = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.one());
+    private final Process process;
+
+    /// Why no instance can be started here; empty if one can.
+    public static Optional<String> missing() {
+        if (!Files.isExecutable(PROGRAMS.resolve("master")) || !Files.isExecutable(PROGRAMS.resolve("imapd"))) {
+            return Optional.of("Cyrus is not unpacked to " + ROOT + " (Debian: cyrus-common, cyrus-imapd)");
+        }
+        return System.getProperty("user.name").equals("root")
+                ? Optional.empty()
+                : Optional.of("Cyrus is started as root only");
+    }
+
+    /// @param folder is handed over to the user `mail`, who must be able to reach it
+    /// @param settings more lines of `imapd.conf`
+    public Cyrus(Path folder, String settings) throws IOException {
+        for (String name : List.of("db", "socket", "mail", "sieve")) {
+            Files.createDirectories(folder.resolve(name));
+        }
+        String namespaces = Files.readAllLines(ROOT.resolve("etc/imapd.conf")).stream()
+                .filter(line -> line.matches("(altnamespace|unixhierarchysep):.*"))
+                .collect(Collectors.joining("\n", "", "\n"));
+        Path configuration =
+                Files.writeString(folder.resolve("imapd.conf"), namespaces + settings + """
+                configdirectory: %1$s
+                defaultpartition: default
+                partition-default: %1$s/mail
+                sievedir: %1$s/sieve
+                cyrus_user: mail
+                admins: admin
+                allowplaintext: yes
+                sasl_pwcheck_method: alwaystrue
+                sasl_mech_list: PLAIN
+                """.formatted(folder));
+        Path services =
+                Files.writeString(folder.resolve("cyrus.conf"), """
+                SERVICES {
+                  imap cmd="%s/imapd -C %s" listen="127.0.0.1:%d" proto="tcp4"
+                }
+                """.formatted(PROGRAMS, configuration, imap.getPort()));
+        var owner = folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("mail");
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList()) {
+                Files.setOwner(file, owner);
+            }
+        }
+        Path output = folder.resolve("output.log");
+        ProcessBuilder master = new ProcessBuilder(
+                        PROGRAMS + "/master",
+                        "-D",
+                        "-C",
+                        configuration.toString(),
+                        "-M",
+                        services.toString(),
+                        "-p",
+                        folder + "/pid")
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        try (Stream<Path> libraries = Files.list(ROOT.resolve("usr/lib"))) {
+            master.environment()
+                    .put("LD_LIBRARY_PATH", libraries.map(Path::toString).collect(Collectors.joining(":")));
+        }
+        process = master.start();
+        for (int tries = 0; true; tries++) {
+            try {
+                login("admin").close();
+                return;
+            } catch (IOException e) {
+                if (!(e instanceof ConnectException)
+                        || tries == 400
+                        || Processes.ended(process, Duration.ofMillis(50))) {
+                    close();
+                    throw new IOException("Cyrus did not start: " + Files.readString(output), e);
+                }
+            }
+        }
+    }
+
+    /// Where it serves IMAP.
+    public InetSocketAddress imap() {
+        return imap;
+    }
+
+    /// A new session.
+    public ImapClient login(String user) throws IOException {
+        return ImapClient.login(imap, user, "secret", Duration.ofSeconds(20));
+    }
+
+    @Override
+    public void close() {
+        List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
+        all.forEach(ProcessHandle::destroyForcibly);
+        all.forEach(each -> Processes.ended(each, Duration.ofSeconds(10)));
+    }
+}
