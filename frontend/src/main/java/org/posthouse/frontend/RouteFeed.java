@@ -23,6 +23,7 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.login.LoginFailure;
 import org.posthouse.login.LoginSuccess;
+import org.posthouse.wire.LogText;
 import org.posthouse.wire.WireReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -163,10 +164,8 @@ final class RouteFeed implements LinkListener, AutoCloseable {
                 ports.take(Pop3Offer.parse(line));
             } else if (line.startsWith(NewsOffer.WORD + " ")) {
                 ports.take(NewsOffer.parse(line));
-            } else if (line.startsWith(LoginFailure.WORD + " ")) {
-                failures.accept(LoginFailure.parse(line));
-            } else if (line.startsWith(LoginSuccess.WORD + " ")) {
-                successes.accept(LoginSuccess.parse(line));
+            } else if (line.startsWith(LoginFailure.WORD + " ") || line.startsWith(LoginSuccess.WORD + " ")) {
+                takeLogin(line);
             } else {
                 routes.take(Route.parse(line));
             }
@@ -175,6 +174,19 @@ final class RouteFeed implements LinkListener, AutoCloseable {
                     "neither a route nor a list of nodes: "
                             + new String(line.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
                     e);
+        }
+    }
+
+    /// These lines carry clients' text, so a bad one must not end the stream.
+    private void takeLogin(String line) {
+        try {
+            if (line.startsWith(LoginFailure.WORD)) {
+                failures.accept(LoginFailure.parse(line));
+            } else {
+                successes.accept(LoginSuccess.parse(line));
+            }
+        } catch (IllegalArgumentException _) {
+            log.warn("Ignored a malformed login report: {}", LogText.quoted(line));
         }
     }
 

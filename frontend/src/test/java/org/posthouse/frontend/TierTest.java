@@ -174,6 +174,9 @@ class TierTest {
         for (int i = 0; i < 100; i++) {
             n1.tell("login-failed f2 192.0.2." + i + " " + user);
         }
+        n1.tell("login-failed f2 192.0.2.1 "); // a wrong token names no user
+        n1.tell("login-failed f2 192.0.2.1 %");
+        n1.tell("login-succeeded 192.0.2.1 ");
         n1.tell("vs1 1-11 n1"); // behind them
         Wait.until(
                 "all is read",

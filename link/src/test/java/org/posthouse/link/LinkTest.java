@@ -486,6 +486,11 @@ class LinkTest {
         Link link = pair.link();
         assertThatThrownBy(() -> link.open(LinkPair.opening("x", "field", "y".repeat(70_000))))
                 .isInstanceOf(IllegalArgumentException.class);
+        serveCalls("echo", (from, head, request) -> request);
+        assertThatThrownBy(() -> link.call(LinkPair.opening("echo", "user", "ü".repeat(40_000)), new byte[1], SOON))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(link.call(LinkPair.opening("echo", "user", "\0\r\n"), new byte[1], SOON))
+                .hasSize(1);
         assertThat(link.up()).isTrue();
     }
 }

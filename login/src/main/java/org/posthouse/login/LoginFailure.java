@@ -17,7 +17,7 @@ public record LoginFailure(String frontEnd, InetAddress address, String user) {
 
     private static final int USER_BYTES_MAX = 320;
     private static final String ADDRESS = "[0-9a-fA-F:.]{2,45}";
-    private static final String LINE = WORD + " [a-z0-9-]{1,63} " + ADDRESS + " [A-Za-z0-9_-]*";
+    private static final String LINE = WORD + " [a-z0-9-]{1,63} " + ADDRESS + "( [A-Za-z0-9_-]*)?";
 
     /// Cuts a user's name that is longer than any.
     public LoginFailure {
@@ -52,7 +52,7 @@ public record LoginFailure(String frontEnd, InetAddress address, String user) {
             throw new IllegalArgumentException(
                     "not a failed log-in (login-failed front-end address user): '" + line + "'");
         }
-        String[] words = line.split(" ", -1);
+        String[] words = (line + " ").split(" ", -1); // without a user, a stripped line has three words
         try {
             // No name is looked up: it is an address, of digits, or none.
             InetAddress address = InetAddress.ofLiteral(words[2]);

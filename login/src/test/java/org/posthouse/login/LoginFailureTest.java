@@ -16,6 +16,7 @@ class LoginFailureTest {
             LoginFailure failure = new LoginFailure("f1", InetAddress.ofLiteral(address), user);
             assertThat(failure.line()).matches("[ -~]+");
             assertThat(LoginFailure.parse(failure.line())).isEqualTo(failure);
+            assertThat(LoginFailure.parse(failure.line().strip())).isEqualTo(failure);
         }
     }
 
