@@ -8,7 +8,7 @@
     <tr>
       <td>
         <a href="${Text.url("/people/user", "address", user.address())}">${Text.address(user.address())}</a>
-        @if(!user.enabled())@template.state("disabled")@endif
+        @if(!user.enabled())@template.state(user.stateText())@endif
         @if(user.ldap().isPresent())@template.state("LDAP")@endif
       </td>
       <td class="minor">${Text.server(image, user.virtualServer())}</td>

@@ -19,10 +19,15 @@
       <input type="hidden" name="user" value="${user.address()}">
     `)
   @endif
-  @if(user.enabled())
+  @if(user.takesMail())
     @template.action(frame = frame, operation = "user disable", with = who, submit = "Disable",
         confirm = "Disable " + user.address() + "? They can then neither log in nor get mail.")
-  @else
+  @endif
+  @if(user.enabled() || !user.takesMail())
+    @template.action(frame = frame, operation = "user disable", with = Map.of("address", user.address(), "accept-mail", "true"),
+        submit = "Receive only", confirm = "Let " + user.address() + " get mail, but not log in?")
+  @endif
+  @if(!user.enabled())
     @template.action(frame = frame, operation = "user enable", with = who, submit = "Enable")
   @endif
   @template.action(frame = frame, operation = "user remove", with = who, submit = "Remove", look = "danger", then = "/people/removed",
@@ -30,7 +35,7 @@
 `, body = @`
   <div class="card" id="facts" data-live="facts">
     <dl>
-      <dt>State</dt><dd>@template.part.badge(user.enabled() ? "enabled" : "disabled", user.enabled() ? "good" : "warn")</dd>
+      <dt>State</dt><dd>@template.part.badge(user.stateText(), user.enabled() ? "good" : "warn")</dd>
       <dt>Virtual server</dt><dd>${Text.server(image, user.virtualServer())}</dd>
       <dt>Quota</dt><dd>${user.quotaBytes() == 0 ? "none" : Text.bytes(user.quotaBytes())}</dd>
       <dt>Aliases</dt><dd>${aliases.isEmpty() ? "none" : Text.some(aliases)}</dd>

@@ -114,8 +114,9 @@ public final class BearerTokens {
         return token.owner().equals(RegistryTable.NOBODY)
                 ? stillOperator(image, token.createdBy())
                 : RegistryTable.owner(image, token.owner())
-                        .filter(user ->
-                                user.enabled() && Roles.of(image, user, now).equals(Grant.ALL))
+                        .filter(user -> user.enabled()
+                                && !user.needsBind()
+                                && Roles.of(image, user, now).equals(Grant.ALL))
                         .isPresent();
     }
 

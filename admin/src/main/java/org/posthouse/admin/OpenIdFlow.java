@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.OidcProvider;
+import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.JwtVerifier;
 import org.posthouse.directory.OidcKeys;
 import org.posthouse.directory.ProviderTls;
@@ -89,7 +90,9 @@ public final class OpenIdFlow {
     }
 
     /// The name of the user for whom the provider vouches.
-    String finish(OpenIdClient client, Returned returned) throws IOException {
+    ///
+    /// @throws AddressClaim.UnverifiedException if it vouches for the person, but not for the address
+    String finish(OpenIdClient client, AddressClaim claim, Returned returned) throws IOException {
         String[] pending = returned.pending().split("\\.", -1);
         Map<String, String> query = returned.query();
         OidcProvider provider = client.provider();
@@ -107,16 +110,16 @@ public final class OpenIdFlow {
         if (!claims.path("nonce").asText().equals(pending[1])) {
             throw new DeniedException("the ID token belongs to another sign-in");
         }
-        if (!claims.has(provider.userClaim())) {
-            claims = userInfo(provider, tokens.path("access_token").asText(), claims.path("sub"));
+        JsonNode source = claims.has(claim.name())
+                ? claims
+                : userInfo(provider, tokens.path("access_token").asText(), claims.path("sub"));
+        String address = source.path(claim.name()).textValue();
+        if (address == null) {
+            throw new DeniedException("the provider gives no claim '" + claim.name() + "'");
         }
-        if (!claims.path(provider.userClaim()).isTextual()) {
-            throw new DeniedException("the provider gives no claim '" + provider.userClaim() + "'");
-        }
-        if (!claims.path(provider.userClaim() + "_verified").asText("true").equalsIgnoreCase("true")) {
-            throw new DeniedException("the provider has not verified that the address is the user's");
-        }
-        return claims.path(provider.userClaim()).textValue();
+        claim.check(address, claims);
+        claim.check(address, source);
+        return address;
     }
 
     private JsonNode redeem(OpenIdClient client, String code, String redirectUri, String verifier) throws IOException {
@@ -158,10 +161,15 @@ public final class OpenIdFlow {
         if (verifier.lacksKeyOf(token) && !provider.keysFrom().equals(OidcProvider.FILE)) {
             verifier = new JwtVerifier(OidcKeys.fetch(provider, TIMEOUT), expected, clock);
         }
-        if (verifier.user(token).isEmpty()) {
-            throw new DeniedException("the ID token is not valid");
+        JsonNode claims;
+        try {
+            claims = verifier.claims(token);
+        } catch (IOException e) {
+            throw new DeniedException("the ID token is not valid: " + e.getMessage());
         }
-        JsonNode claims = RegistryTable.JSON.readTree(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]));
+        if (!claims.path("sub").isTextual() || claims.path("sub").textValue().isEmpty()) {
+            throw new DeniedException("the ID token has no subject");
+        }
         if (!claims.path("azp").asText(client.id()).equals(client.id())) {
             throw new DeniedException("the ID token was issued to another client");
         }

@@ -11,6 +11,7 @@ import org.posthouse.admin.WebSessions.Person;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.UpdateRegistry.Write;
+import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.Directory;
 import org.posthouse.login.AccessLog;
 import org.posthouse.wire.LogText;
@@ -110,12 +111,17 @@ public final class WebmailSignIn {
 
     /// Returns the secret of a session. The provider has asked for a second factor if the firm wants one.
     ///
-    /// @throws Problem 403 if the provider vouches for nobody, 404 if for somebody who has no mail here, 503 if it
-    ///     is away
+    /// @throws Problem 403 if the provider vouches for nobody, 404 if for somebody who has no mail here, 409 if
+    ///     not for the address, 503 if it is away
     public String withOpenId(OpenIdFlow.Returned returned, Browser browser) throws IOException {
         String name;
         try {
-            name = openId.finish(client(), returned);
+            OpenIdClient client = client();
+            name = openId.finish(client, AddressClaim.of(client.provider(), access.cluster.image()), returned);
+        } catch (AddressClaim.UnverifiedException e) {
+            LOG.warn("Single sign-on refused: {}", e.getMessage());
+            AccessLog.webLogin(AccessLog.Result.FAILED, browser.client(), OPENID, "");
+            throw new Problem(409, "the OpenID provider has not verified your address");
         } catch (IOException e) {
             boolean refused = e instanceof DeniedException;
             LOG.info("A sign-in at the OpenID provider has failed: {}", e.getMessage());
@@ -128,6 +134,10 @@ public final class WebmailSignIn {
         if (user.isEmpty()) {
             AccessLog.webLogin(AccessLog.Result.FAILED, browser.client(), OPENID, name);
             throw new Problem(404, LogText.quoted(name) + " has no mailbox here");
+        }
+        if (user.get().needsBind()) {
+            AccessLog.webLogin(AccessLog.Result.UNAVAILABLE, browser.client(), OPENID, name);
+            throw new Problem(503, "the LDAP directory does not show whether this account is disabled");
         }
         access.signIn().pace(user.get(), browser.client(), OPENID);
         return open(read, user.get(), browser, OPENID, List.of());

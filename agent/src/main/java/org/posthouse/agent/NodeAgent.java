@@ -463,7 +463,11 @@ public final class NodeAgent implements AutoCloseable {
     /// Tells the other nodes and the front ends; returns at once.
     public void tell(LoginSuccess success) {
         routes.publish(success);
-        Opening notice = new Opening(LoginSuccess.WORD, new TreeMap<>(Map.of("line", success.line())));
+        tellNodes(new Opening(LoginSuccess.WORD, new TreeMap<>(Map.of("line", success.line()))));
+    }
+
+    /// Sends a notice to the other nodes that are reachable; returns at once.
+    public void tellNodes(Opening notice) {
         links.standing().forEach(node -> node.notice(notice, new byte[0]));
     }
 

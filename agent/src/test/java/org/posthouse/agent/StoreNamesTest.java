@@ -113,11 +113,12 @@ class StoreNamesTest {
         image = with(image, BOB, BOB + "#5");
         deliver(BOB);
         String now = "robert@example.org";
-        var account = new LdapAccount("id", LdapEntry.State.ACTIVE, 0, List.of(), false, BOB);
+        var account = new LdapAccount("id", LdapEntry.State.ACTIVE, 0, List.of(), false, BOB, "");
         var source = new LdapSource(null, null, List.of(), 60, 7, "");
         image = new DirectoryImage(
                 new TreeMap<>(Map.of("example.org", new DirectoryImage.Domain("example.org"))),
-                new TreeMap<>(Map.of(now, new User(now, "", "vs1", true, 0, BOB + "#5", 9, Optional.of(account)))),
+                new TreeMap<>(
+                        Map.of(now, new User(now, "", "vs1", true, 0, BOB + "#5", 9, Optional.of(account), false))),
                 image.aliases(),
                 null,
                 null,

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.LoginOffer;
+import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.JwtVerifier;
 import org.posthouse.directory.KeyFileTokens;
 import org.posthouse.directory.TokenVerifier;
@@ -63,12 +65,14 @@ public record AccessFile(
     /// @param keys file with a JWK set, or with public keys in PEM, beside this one; a front end needs none
     /// @param userClaim the claim that holds the user's address; `email` if empty
     /// @param discovery URL that tells clients about the issuer
+    /// @param acceptUnverified whether `email_verified: false` is ignored
     record OAuth(
             String issuer,
             String audience,
             Optional<String> keys,
             Optional<String> userClaim,
-            Optional<String> discovery) {}
+            Optional<String> discovery,
+            Optional<Boolean> acceptUnverified) {}
 
     /// Reads the file of a process.
     ///
@@ -206,7 +210,12 @@ public record AccessFile(
         OAuth some = oauth.get();
         String keys = some.keys().orElseThrow(() -> new IOException(folder.resolve(NAME) + ": oauth needs keys"));
         var expected = new JwtVerifier.Expected(
-                some.issuer(), some.audience(), some.userClaim().orElse("email"));
+                some.issuer(),
+                some.audience(),
+                new AddressClaim(
+                        some.userClaim().orElse("email"),
+                        some.acceptUnverified().orElse(false),
+                        Set.of()));
         return new KeyFileTokens(folder.resolve(keys), expected, InstantSource.system());
     }
 }

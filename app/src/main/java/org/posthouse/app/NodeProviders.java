@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -28,6 +30,7 @@ import org.posthouse.directory.OidcTokens;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderCluster;
 import org.posthouse.directory.TokenVerifier;
+import org.posthouse.directory.WrongPasswords;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
@@ -38,6 +41,10 @@ import org.slf4j.LoggerFactory;
 /// A node's dealings with the identity providers: log-ins, the coordinator's regular syncs, and operators' calls.
 public final class NodeProviders implements ProviderCluster, LinkService {
     public static final String KIND = "providers";
+
+    /// Kind of the notice by which nodes share [WrongPasswords].
+    public static final String WRONG_PASSWORD = "wrong-password";
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeProviders.class);
     public static final JsonMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
@@ -55,6 +62,7 @@ public final class NodeProviders implements ProviderCluster, LinkService {
     private final LdapPasswords passwords;
     private final ImportedPasswords imported;
     private final OidcTokens tokens;
+    private final WrongPasswords wrong = new WrongPasswords(InstantSource.system(), this::tellWrong);
 
     /// Settings to try, or with neither a sync.
     public record Question(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, Set<LdapSync.Flag> flags) {}
@@ -89,12 +97,28 @@ public final class NodeProviders implements ProviderCluster, LinkService {
     /// Once the agent runs; ends with it.
     void start(LinkServices services) {
         services.registerVital(KIND, LinkServices::nodesAndOperators, this); // on a platform thread, as in repeat
+        services.register(WRONG_PASSWORD, LinkServices::nodes, new LinkService() {
+            @Override
+            public void notice(Link from, Opening head, byte[] message) {
+                wrong.learn(head.field("fingerprint"), Duration.parse(head.field("term")));
+            }
+        });
         repeat("ldap-probe", () -> providers().ldap().map(_ -> PROBE_EVERY), passwords::probe);
         repeat(
                 "ldap-sync",
                 () -> coordinated().ldap().map(source -> Duration.ofSeconds(source.syncSeconds())),
                 () -> sync.run(Set.of()));
         repeat("oidc-keys", () -> coordinated().oidc().map(_ -> KEYS_EVERY), tokens::refresh);
+    }
+
+    private void tellWrong(String fingerprint, Duration term) {
+        var fields = new TreeMap<>(Map.of("fingerprint", fingerprint, "term", term.toString()));
+        agent.join().tellNodes(new Opening(WRONG_PASSWORD, fields));
+    }
+
+    @Override
+    public WrongPasswords wrongPasswords() {
+        return wrong;
     }
 
     private Providers coordinated() {

@@ -120,6 +120,14 @@ public final class Troubles {
                                     since,
                                     "They keep their addresses, and can log in with cached passwords.",
                                     "See who: 'posthouse ldap sync --force --dry-run'. Then leave out --dry-run.");
+                        case LDAP_UNREADABLE ->
+                            new Trouble(
+                                    "ldap-unreadable",
+                                    WARNING,
+                                    what,
+                                    since,
+                                    "Mail is delivered. App passwords and tokens fail, and new users cannot log in.",
+                                    "Grant the right, then run 'posthouse ldap sync'.");
                         case OIDC_AWAY ->
                             new Trouble(
                                     "oidc-away",

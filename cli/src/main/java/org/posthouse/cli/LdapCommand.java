@@ -135,6 +135,7 @@ final class LdapCommand extends OperatorCommand {
             fields.put("addressAttribute", source.search().addressAttribute());
             fields.put("aliasAttributes", source.search().aliasAttributes());
             fields.put("changedAttributes", source.search().changedAttributes());
+            fields.put("forwardAttribute", source.search().forwardAttribute());
             fields.put(
                     "groups",
                     source.placements().stream()

@@ -23,7 +23,8 @@ final class LdapOptions {
                     "(objectClass=person)",
                     "mail",
                     List.of("proxyAddresses", "mailAlternateAddress", "mailLocalAddress"),
-                    List.of("pwdLastSet", "pwdChangedTime", "krbLastPwdChange", "pwdUpdateTime", "modifyTimestamp")),
+                    List.of("pwdLastSet", "pwdChangedTime", "krbLastPwdChange", "pwdUpdateTime", "modifyTimestamp"),
+                    LdapSource.Search.TARGET_ADDRESS),
             List.of(),
             60,
             7,
@@ -88,6 +89,13 @@ final class LdapOptions {
     private List<String> changed = new ArrayList<>();
 
     @Option(
+            names = "--forward-attribute",
+            paramLabel = "NAME",
+            description = "The attribute with an address that gets the mail instead, or 'none' (default:"
+                    + " targetAddress).")
+    private Optional<String> forward = Optional.empty();
+
+    @Option(
             names = "--group",
             paramLabel = "SERVER:DN",
             description = "Place a group's new users on a virtual server, or 'none'. The first match wins.")
@@ -122,7 +130,8 @@ final class LdapOptions {
                 filter.map(LdapSyntax::filter).orElse(old.search().filter()),
                 address.map(LdapSyntax::attribute).orElse(old.search().addressAttribute()),
                 list(aliases, LdapSyntax::attribute, old.search().aliasAttributes()),
-                list(changed, LdapSyntax::attribute, old.search().changedAttributes()));
+                list(changed, LdapSyntax::attribute, old.search().changedAttributes()),
+                forwardAttribute(image, old.search()));
         var placements = list(groups, typed -> placement(image, typed), old.placements());
         int seconds = within("--sync-seconds", syncSeconds.orElse(old.syncSeconds()), 1, 86_400);
         int days = within("--offline-days", offlineDays.orElse(old.offlineDays()), 0, 365);
@@ -133,6 +142,17 @@ final class LdapOptions {
                 seconds,
                 days,
                 set.isPresent() ? old.cacheSecret() : sealer.seal(Keyring.newKey()));
+    }
+
+    private String forwardAttribute(ClusterImage image, LdapSource.Search old) {
+        Optional<String> typed = forward.map(name -> name.equals(NONE) ? "" : LdapSyntax.attribute(name));
+        if (image.featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL) {
+            return typed.orElse(old.forwardAttribute());
+        }
+        if (!typed.orElse("").isEmpty()) {
+            throw new IllegalArgumentException("--forward-attribute works once every node runs this release");
+        }
+        return "";
     }
 
     private LdapSource.Connection connection(LdapSource.Connection old, Sealer sealer) throws IOException {

@@ -45,6 +45,13 @@ final class OidcCommand extends OperatorCommand {
         private Optional<String> userClaim = Optional.empty();
 
         @Option(
+                names = "--unverified-addresses",
+                paramLabel = "refuse|accept",
+                description = "Tokens with 'email_verified: false' (default: refuse). Accept them only if users cannot"
+                        + " edit their address at the provider.")
+        private Optional<String> unverified = Optional.empty();
+
+        @Option(
                 names = "--keys",
                 paramLabel = "FROM",
                 description =
@@ -72,19 +79,26 @@ final class OidcCommand extends OperatorCommand {
         private OidcProvider over(OidcProvider old) throws IOException {
             boolean file = keys.filter(from -> !from.equals(OidcProvider.DISCOVERY) && !from.contains("://"))
                     .isPresent();
+            String named = issuer.map(url -> url.replaceFirst("/\\.well-known/openid-configuration$", ""))
+                    .orElse(old.issuer());
             return new OidcProvider(
-                    issuer.map(url -> url.replaceFirst("/\\.well-known/openid-configuration$", ""))
-                            .orElse(old.issuer()),
+                    named,
                     audience.orElse(old.audience()),
                     userClaim.orElse(old.userClaim()),
                     file ? OidcProvider.FILE : keys.orElse(old.keysFrom()),
                     LdapOptions.authorities(ca, old.authorities()),
-                    file ? JwtVerifier.keys(Path.of(keys.orElseThrow())) : old.keys());
+                    file ? JwtVerifier.keys(Path.of(keys.orElseThrow())) : old.keys(),
+                    unverified
+                            .map("accept"::equalsIgnoreCase)
+                            .orElse(old.acceptUnverified() && named.equals(old.issuer())));
         }
     }
 
     @Command(name = "set", mixinStandardHelpOptions = true, description = "Configure the provider and load its keys.")
     int set(@Mixin DirOption dir, @Mixin JsonOption json, @Mixin Wanted wanted) throws IOException {
+        if (!wanted.unverified.orElse("refuse").matches("(?i)refuse|accept")) {
+            throw wrong("--unverified-addresses is 'refuse' or 'accept'");
+        }
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             OidcProvider provider =
                     wanted.over(control.image().directory().providers().oidc().orElse(DEFAULTS));
@@ -95,6 +109,9 @@ final class OidcCommand extends OperatorCommand {
             if (provider.keysFrom().equals(OidcProvider.DISCOVERY)
                     && provider.discovery().isEmpty()) {
                 throw wrong("--issuer is a URL like https://id.example.org, unless --keys says where its keys are");
+            }
+            if (provider.acceptUnverified() && control.image().featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
+                throw new IOException("--unverified-addresses works once every node runs this release");
             }
             Optional<UpdateRegistry> client = client(control, provider, wanted);
             if (!provider.keysFrom().equals(OidcProvider.FILE)) {
@@ -149,6 +166,7 @@ final class OidcCommand extends OperatorCommand {
                 fields.put("issuer", provider.issuer());
                 fields.put("audience", provider.audience());
                 fields.put("userClaim", provider.userClaim());
+                fields.put("unverifiedAddresses", provider.acceptUnverified() ? "accept" : "refuse");
                 fields.put("keysFrom", provider.keysFrom());
                 fields.put(
                         "keys",

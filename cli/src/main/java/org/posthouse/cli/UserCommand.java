@@ -254,9 +254,14 @@ final class UserCommand extends OperatorCommand {
             name = "disable",
             mixinStandardHelpOptions = true,
             description = "Block a user's logins and reject new mail. Stored mail is kept.")
-    int disable(@Mixin DirOption dir, @Mixin JsonOption json, @Parameters(paramLabel = "ADDRESS") String address)
+    int disable(
+            @Mixin DirOption dir,
+            @Mixin JsonOption json,
+            @Option(names = "--accept-mail", description = "Block logins only; new mail is still delivered.")
+                    boolean acceptMail,
+            @Parameters(paramLabel = "ADDRESS") String address)
             throws IOException {
-        return submit(dir, json, address, canonical -> new SetEnabled(canonical, false));
+        return submit(dir, json, address, canonical -> new SetEnabled(canonical, false, acceptMail));
     }
 
     @Command(
@@ -341,7 +346,7 @@ final class UserCommand extends OperatorCommand {
                     user.address(),
                     user.virtualServer(),
                     new ByteSize(user.quotaBytes()).toString(),
-                    (user.enabled() ? "enabled" : "disabled")
+                    user.stateText()
                             + (user.hasImportedHash() ? ", imported hash" : "")
                             + ldapState(user)
                                     .map(state -> ", " + state + " in LDAP")
@@ -356,6 +361,9 @@ final class UserCommand extends OperatorCommand {
         fields.put("virtualServer", user.virtualServer());
         fields.put("quotaBytes", user.quotaBytes());
         fields.put("enabled", user.enabled());
+        if (!user.enabled() && user.takesMail()) {
+            fields.put("receiveOnly", true);
+        }
         if (user.hasImportedHash()) {
             fields.put("importedHash", true);
         }
@@ -364,7 +372,8 @@ final class UserCommand extends OperatorCommand {
     }
 
     private static Optional<String> ldapState(User user) {
-        return user.ldap().map(account -> account.state().name().toLowerCase(Locale.ROOT));
+        return user.ldap()
+                .map(account -> account.state().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 
     private static Map<String, Object> shown(Removed removed) {

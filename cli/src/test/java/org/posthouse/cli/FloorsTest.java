@@ -69,6 +69,7 @@ public class FloorsTest {
             Map.entry("org.snakeyaml", List.of("cli")),
             Map.entry("org.apache.hc", List.of("scan", "wire", "frontend")),
             Map.entry("com.unboundid", List.of("directory")),
+            Map.entry("org.jose4j", List.of("directory")),
             Map.entry("org.shredzone", List.of("certificates")),
             Map.entry("org.apache.tika", List.of("scan")),
             Map.entry("com.exceptionfactory", List.of("backup")),

@@ -40,6 +40,7 @@ import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.Machine;
 import org.posthouse.app.MailboxLogin;
 import org.posthouse.app.NodeProcess;
+import org.posthouse.app.NodeProviders;
 import org.posthouse.app.QueueService;
 import org.posthouse.app.Secrets;
 import org.posthouse.app.SessionsService;
@@ -64,6 +65,7 @@ import org.posthouse.login.Secret;
 import org.posthouse.session.TicketRule;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import org.slf4j.LoggerFactory;
@@ -310,6 +312,7 @@ class TrustTest {
                 TraceService.FIND,
                 "probe",
                 QueueService.KIND,
+                NodeProviders.WRONG_PASSWORD,
                 SessionsService.KIND,
                 LoginSuccess.WORD)) {
             assertThatThrownBy(() -> link.call(new Opening(kind, new TreeMap<>()), new byte[0], Wait.PATIENCE))
@@ -339,6 +342,36 @@ class TrustTest {
         try (SmtpClient client = submission()) {
             return client.command("EHLO client").text();
         }
+    }
+
+    @Test
+    void aReceiveOnlyUserGetsMailButCannotLogIn() throws Exception {
+        String desk = user("desk");
+        String sender = user("visitor");
+        done("admin", "user disable desk --accept-mail");
+        assertThat(done("admin", "user list")).containsPattern("desk@.*receive-only");
+        assertThat(verified(frontEnd.nodes().getFirst(), desk, new Secret.Password(PASSWORD), HOST))
+                .isFalse();
+        try (SmtpClient client = submission()) {
+            client.login(sender, PASSWORD);
+            assertThat(client.deliver(sender, desk, MESSAGE).code()).isEqualTo(250);
+        }
+        done("admin", "user enable desk");
+        try (ImapClient client = imap(desk)) {
+            Wait.until("it is delivered", () -> client.select("INBOX").exists() == 1);
+        }
+    }
+
+    @Test
+    void unverifiedAddressesAreAcceptedOfOneIssuerOnly() throws Exception {
+        String key = Base64.getEncoder().encodeToString(RsaKey.PAIR.getPublic().getEncoded());
+        Files.writeString(folder.resolve("key"), "-----BEGIN PUBLIC KEY-----\n" + key + "\n-----END PUBLIC KEY-----");
+        done("admin", "oidc set --issuer one --audience mail --keys FOLDER/key --unverified-addresses accept");
+        done("admin", "oidc set --audience imap");
+        assertThat(done("admin", "oidc show")).containsPattern("unverified-addresses +accept");
+        done("admin", "oidc set --issuer two");
+        assertThat(done("admin", "oidc show")).containsPattern("unverified-addresses +refuse");
+        done("admin", "oidc remove");
     }
 
     @Test

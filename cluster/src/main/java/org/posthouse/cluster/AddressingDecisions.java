@@ -21,6 +21,9 @@ final class AddressingDecisions {
             return Coordinator.refused(
                     "no user " + address + "; an address without a mailbox is an alias ('posthouse alias add')");
         }
+        if (forwardedByLdap(image, address)) {
+            return DirectoryDecisions.fromLdap("the forward of " + address);
+        }
         // Naming oneself is how a copy is kept elsewhere.
         boolean keepCopy = given.keepCopy() || given.targets().contains(address);
         List<String> targets = given.targets().stream()
@@ -38,7 +41,17 @@ final class AddressingDecisions {
                                 + (keepCopy ? "; a copy is kept" : "; no copy is kept")));
     }
 
+    private static boolean forwardedByLdap(ClusterImage image, String address) {
+        return DirectoryDecisions.ldap(image, address)
+                .filter(account -> !account.forward().isEmpty())
+                .isPresent();
+    }
+
     static Decision removeForward(ClusterImage image, String address) {
+        if (forwardedByLdap(image, address)) {
+            return DirectoryDecisions.fromLdap("the forward of " + address);
+        }
+
         return image.directory().forwards().containsKey(address)
                 ? Coordinator.decided(
                         new AddressingEvent.ForwardRemoved(address), "mail for " + address + " stays here")

@@ -262,7 +262,17 @@ public sealed interface Command {
     record SetPassword(String address, String passwordHash) implements OfDirectory {}
 
     /// Lets a user in or keeps the user out.
-    record SetEnabled(String address, boolean enabled) implements OfDirectory {}
+    ///
+    /// @param acceptMail whether a disabled user still gets mail
+    record SetEnabled(
+            String address,
+            boolean enabled,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean acceptMail) implements OfDirectory {
+        /// For logins and mail alike.
+        public SetEnabled(String address, boolean enabled) {
+            this(address, enabled, false);
+        }
+    }
 
     /// Sets a user's quota; 0 for none.
     record SetQuota(String address, long quotaBytes) implements OfDirectory {}

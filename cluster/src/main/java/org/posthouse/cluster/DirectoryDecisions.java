@@ -125,17 +125,21 @@ final class DirectoryDecisions {
     }
 
     static Decision setEnabled(ClusterImage image, Command.SetEnabled command) {
+        if (command.acceptMail() && image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
+            return Coordinator.refused("--accept-mail works once every node runs this release");
+        }
+        String disabled = command.acceptMail() ? "logins disabled, mail is accepted" : "disabled";
         boolean barred = ldap(image, command.address())
-                .filter(account -> account.state() != LdapEntry.State.ACTIVE)
+                .filter(account -> !account.state().admits())
                 .isPresent();
         String enabled = barred ? "enabled as soon as the account is active in LDAP" : "enabled";
         return change(
                 image,
                 command.address(),
                 user -> command.enabled()
-                        ? user.enabled(true)
-                        : user.enabled(false).signedOutAfter(image),
-                command.enabled() ? enabled : "disabled");
+                        ? user.enabled(true).receiveOnly(false)
+                        : user.enabled(false).receiveOnly(command.acceptMail()).signedOutAfter(image),
+                command.enabled() ? enabled : disabled);
     }
 
     static Decision setQuota(ClusterImage image, Command.SetQuota command) {

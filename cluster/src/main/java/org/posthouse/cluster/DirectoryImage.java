@@ -88,6 +88,7 @@ public record DirectoryImage(
     /// @param storeName see [#storedAs]; `""` for the address itself, as it was for all up to feature level 8
     /// @param signedOut the image's version that last ended the user's sessions; 0 if none did
     /// @param ldap if the user comes from there
+    /// @param receiveOnly whether an operator has disabled logins only; see [#takesMail]
     public record User(
             String address,
             String passwordHash,
@@ -96,7 +97,8 @@ public record DirectoryImage(
             long quotaBytes,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String storeName,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long signedOut,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LdapAccount> ldap) {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LdapAccount> ldap,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean receiveOnly) {
 
         public User {
             storeName = storeName == null ? "" : storeName;
@@ -110,7 +112,7 @@ public record DirectoryImage(
                 boolean enabled,
                 long quotaBytes,
                 String storeName) {
-            this(address, passwordHash, virtualServer, enabled, quotaBytes, storeName, 0, Optional.empty());
+            this(address, passwordHash, virtualServer, enabled, quotaBytes, storeName, 0, Optional.empty(), false);
         }
 
         /// One whose mail lies under the address.
@@ -147,17 +149,54 @@ public record DirectoryImage(
                             quotaBytes,
                             storeName,
                             image.version() + 1,
-                            ldap);
+                            ldap,
+                            receiveOnly);
         }
 
         User withPassword(String hash) {
-            return new User(address, hash, virtualServer, enabled, quotaBytes, storeName, signedOut, ldap);
+            return new User(address, hash, virtualServer, enabled, quotaBytes, storeName, signedOut, ldap, receiveOnly);
         }
 
         User enabled(boolean now) {
             return ldap.isPresent()
                     ? linked(ldap.get().withBlocked(!now))
-                    : new User(address, passwordHash, virtualServer, now, quotaBytes, storeName, signedOut, ldap);
+                    : new User(
+                            address,
+                            passwordHash,
+                            virtualServer,
+                            now,
+                            quotaBytes,
+                            storeName,
+                            signedOut,
+                            ldap,
+                            receiveOnly);
+        }
+
+        User receiveOnly(boolean now) {
+            return new User(address, passwordHash, virtualServer, enabled, quotaBytes, storeName, signedOut, ldap, now);
+        }
+
+        /// Whether the mailbox accepts mail. [#enabled] says whether the user may log in.
+        public boolean takesMail() {
+            return enabled
+                    || receiveOnly
+                    || ldap.filter(LdapAccount::receivesOnly).isPresent();
+        }
+
+        /// `enabled`, `receive-only` or `disabled`.
+        public String stateText() {
+            return enabled ? "enabled" : takesMail() ? "receive-only" : "disabled";
+        }
+
+        /// Whether LDAP hides if the account is disabled, so that only a bind can let the user in.
+        public boolean needsBind() {
+            return ldap.filter(account -> account.state() == LdapEntry.State.UNKNOWN)
+                    .isPresent();
+        }
+
+        /// As [LdapAccount#forward].
+        String ldapForward() {
+            return ldap.map(LdapAccount::forward).orElse("");
         }
 
         /// Whether the password's hash is still that of another server, `{SCHEME}...`, and so has no SCRAM keys.
@@ -183,27 +222,40 @@ public record DirectoryImage(
                     quotaBytes,
                     storeName,
                     signedOut,
-                    Optional.of(account));
+                    Optional.of(account),
+                    receiveOnly);
         }
 
         /// As one of the cluster's own; a cached password does not count as that.
         User unlinked() {
             return ldap.isEmpty()
                     ? this
-                    : new User(address, "", virtualServer, enabled, quotaBytes, storeName, signedOut, Optional.empty());
+                    : new User(
+                            address,
+                            "",
+                            virtualServer,
+                            enabled,
+                            quotaBytes,
+                            storeName,
+                            signedOut,
+                            Optional.empty(),
+                            !enabled && takesMail());
         }
 
         User quota(long bytes) {
-            return new User(address, passwordHash, virtualServer, enabled, bytes, storeName, signedOut, ldap);
+            return new User(
+                    address, passwordHash, virtualServer, enabled, bytes, storeName, signedOut, ldap, receiveOnly);
         }
 
         User on(String server) {
-            return new User(address, passwordHash, server, enabled, quotaBytes, storeName, signedOut, ldap);
+            return new User(
+                    address, passwordHash, server, enabled, quotaBytes, storeName, signedOut, ldap, receiveOnly);
         }
 
         /// With another address; the mail stays where it is.
         User at(String other) {
-            return new User(other, passwordHash, virtualServer, enabled, quotaBytes, storedAs(), signedOut, ldap);
+            return new User(
+                    other, passwordHash, virtualServer, enabled, quotaBytes, storedAs(), signedOut, ldap, receiveOnly);
         }
     }
 

@@ -85,13 +85,26 @@ final class LdapMerge {
                 newPassword ? entry.changed() : known.orElseThrow().changed(),
                 aliases,
                 old.ldap().map(LdapAccount::blocked).orElse(!old.enabled()),
-                renamed ? old.address() : known.map(LdapAccount::formerly).orElse(""));
+                renamed ? old.address() : known.map(LdapAccount::formerly).orElse(""),
+                created ? entry.forward() : forward(old, entry));
         User user = (renamed ? old.at(address) : old).linked(account);
-        if (newPassword || entry.state() != LdapEntry.State.ACTIVE) {
+        boolean unconfirmed = newPassword || (user.needsBind() && !old.needsBind());
+        if (unconfirmed || !entry.state().admits()) {
             user = user.withPassword("");
         }
-        boolean sessionsEnd = newPassword || renamed || (old.enabled() && !user.enabled());
+        boolean sessionsEnd = unconfirmed || renamed || (old.enabled() && !user.enabled());
         return sessionsEnd && !created ? user.signedOutAfter(image) : user;
+    }
+
+    /// A forward that was set here is never overwritten.
+    private String forward(User old, LdapEntry entry) {
+        if (entry.forward().isEmpty()
+                || !old.ldapForward().isEmpty()
+                || !image.directory().forwards().containsKey(old.address())) {
+            return entry.forward();
+        }
+        notes.add(old.address() + " is not forwarded to " + entry.forward() + ": another forward is set here");
+        return "";
     }
 
     private boolean claim(String address, User user) {

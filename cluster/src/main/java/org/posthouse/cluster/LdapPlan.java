@@ -49,7 +49,7 @@ public record LdapPlan(List<Step> steps, List<String> notes, String held) {
                         entry.has(user.address()) && user.ldapAliases().stream().allMatch(entry::has);
                 (keepsAll ? others : losing).add(entry);
             } else if (user.inLdap() && !adopted.contains(user.address())) {
-                losing.add(new LdapEntry(id, user.address(), List.of(), LdapEntry.State.MISSING, 0, ""));
+                losing.add(new LdapEntry(id, user.address(), List.of(), LdapEntry.State.MISSING, 0, "", ""));
             }
         });
         int present = losing.size() + others.size();
@@ -91,7 +91,13 @@ public record LdapPlan(List<Step> steps, List<String> notes, String held) {
                 .map(entry -> {
                     User user = known.get(entry.id());
                     return new LdapEntry(
-                            entry.id(), user.address(), user.ldapAliases(), entry.state(), entry.changed(), "");
+                            entry.id(),
+                            user.address(),
+                            user.ldapAliases(),
+                            entry.state(),
+                            entry.changed(),
+                            "",
+                            entry.forward());
                 })
                 .toList();
     }

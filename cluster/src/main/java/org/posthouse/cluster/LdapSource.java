@@ -1,5 +1,6 @@
 package org.posthouse.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -29,12 +30,21 @@ public record LdapSource(
     /// Which entries are users, and what is read of them.
     ///
     /// @param changedAttributes the first that an entry has tells when its password was changed
+    /// @param forwardAttribute holds an address that gets the mail instead; `""` for none
     public record Search(
             String base,
             String filter,
             String addressAttribute,
             List<String> aliasAttributes,
-            List<String> changedAttributes) {}
+            List<String> changedAttributes,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String forwardAttribute) {
+        /// Exchange's forward attribute.
+        public static final String TARGET_ADDRESS = "targetAddress";
+
+        public Search {
+            forwardAttribute = forwardAttribute == null ? "" : forwardAttribute;
+        }
+    }
 
     /// New users in the group with this DN get their mailboxes on this virtual server.
     public record GroupPlacement(String group, String virtualServer) {}

@@ -17,6 +17,7 @@ final class LdapUsers {
     private final SortedMap<String, User> users;
     private final SortedMap<String, Alias> aliases;
     private final SortedMap<String, String> renames = new TreeMap<>();
+    private final SortedMap<String, String> forwards = new TreeMap<>(); // changed targets, by new address
     private final Set<String> written = new TreeSet<>(); // aliases that lead to the new address already
 
     LdapUsers(DirectoryImage before) {
@@ -49,6 +50,9 @@ final class LdapUsers {
                 renames.put(old.address(), user.address());
             }
         }
+        if (!user.ldapForward().equals(old == null ? "" : old.ldapForward())) {
+            forwards.put(user.address(), user.ldapForward());
+        }
         users.put(user.address(), user);
         aliases.remove(user.address());
         for (String alias : user.ldapAliases()) {
@@ -59,6 +63,22 @@ final class LdapUsers {
 
     /// The result, in which whatever named a renamed user has the new address.
     DirectoryImage image() {
+        DirectoryImage image = renamed();
+        if (forwards.isEmpty()) {
+            return image;
+        }
+        SortedMap<String, Forward> all = new TreeMap<>(image.forwards());
+        forwards.forEach((address, target) -> {
+            if (target.isEmpty()) {
+                all.remove(address);
+            } else {
+                all.put(address, new Forward(address, List.of(target), false));
+            }
+        });
+        return image.forwards(Collections.unmodifiableSortedMap(all));
+    }
+
+    private DirectoryImage renamed() {
         DirectoryImage image = before.users(Collections.unmodifiableSortedMap(users));
         if (renames.isEmpty()) {
             return image.aliases(Collections.unmodifiableSortedMap(aliases));

@@ -1,5 +1,6 @@
 package org.posthouse.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /// The OpenID provider whose access tokens are taken.
@@ -8,13 +9,31 @@ import java.util.List;
 /// @param keysFrom URL of its JWK set, [#DISCOVERY], or [#FILE]
 /// @param authorities trusted certificates in base64; none for the system's
 /// @param keys as last loaded
+/// @param acceptUnverified whether `email_verified: false` is ignored
 public record OidcProvider(
-        String issuer, String audience, String userClaim, String keysFrom, List<String> authorities, List<Key> keys) {
+        String issuer,
+        String audience,
+        String userClaim,
+        String keysFrom,
+        List<String> authorities,
+        List<Key> keys,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean acceptUnverified) {
     /// The provider's configuration says where its keys are.
     public static final String DISCOVERY = "discovery";
 
     /// An operator has given the keys.
     public static final String FILE = "file";
+
+    /// One whose unverified addresses are refused.
+    public OidcProvider(
+            String issuer,
+            String audience,
+            String userClaim,
+            String keysFrom,
+            List<String> authorities,
+            List<Key> keys) {
+        this(issuer, audience, userClaim, keysFrom, authorities, keys, false);
+    }
 
     /// A public key.
     ///
@@ -31,6 +50,6 @@ public record OidcProvider(
 
     /// With other keys.
     public OidcProvider withKeys(List<Key> loaded) {
-        return new OidcProvider(issuer, audience, userClaim, keysFrom, authorities, loaded);
+        return new OidcProvider(issuer, audience, userClaim, keysFrom, authorities, loaded, acceptUnverified);
     }
 }

@@ -45,11 +45,16 @@ public sealed interface ProviderEvent extends Event.Family {
                 changes.add(
                         switch (now.state()) {
                             case ACTIVE -> "active again";
+                            case UNKNOWN -> "state unreadable, so logins by the directory's password only";
+                            case RECEIVE_ONLY -> "gets mail, cannot log in";
                             case DISABLED -> "disabled";
                             case MISSING -> "missing, so disabled";
                         });
             } else if (known.isPresent() && known.get().changed() != now.changed()) {
                 changes.add("has to log in again");
+            }
+            if (!now.forward().equals(old.map(User::ldapForward).orElse(""))) {
+                changes.add(now.forward().isEmpty() ? "no longer forwarded" : "forwarded to " + now.forward());
             }
             List<String> had = old.map(User::ldapAliases).orElse(List.of());
             now.aliases().stream().filter(one -> !had.contains(one)).forEach(one -> changes.add("+" + one));
@@ -61,8 +66,18 @@ public sealed interface ProviderEvent extends Event.Family {
     @Override
     default int level() {
         return switch (this) {
-            case LdapSet _, LdapUsersPut _, OidcSet _, OidcKeysLoaded _, ProviderProblemNoted _ -> Providers.LEVEL;
+            case LdapSet e ->
+                level(e.source()
+                        .filter(one -> !one.search().forwardAttribute().isEmpty())
+                        .isPresent());
+            case OidcSet e ->
+                level(e.provider().filter(OidcProvider::acceptUnverified).isPresent());
+            case LdapUsersPut _, OidcKeysLoaded _, ProviderProblemNoted _ -> Providers.LEVEL;
         };
+    }
+
+    private static int level(boolean newOptions) {
+        return newOptions ? ClusterImage.NEIGHBOURS_LEVEL : Providers.LEVEL;
     }
 
     @Override

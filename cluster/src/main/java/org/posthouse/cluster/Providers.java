@@ -20,6 +20,8 @@ public record Providers(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, 
     public enum Kind {
         LDAP_AWAY("The LDAP directory cannot be read", "The LDAP directory can be read again"),
         LDAP_HELD("Changes from the LDAP directory are held back", "No LDAP changes are held back any more"),
+        LDAP_UNREADABLE(
+                "The LDAP directory does not show who is disabled", "The LDAP directory shows who is disabled again"),
         OIDC_AWAY("The OpenID provider's keys cannot be loaded", "The OpenID provider's keys are loaded again");
 
         private final String begun;
@@ -71,7 +73,8 @@ public record Providers(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, 
     Providers withLdap(Optional<LdapSource> source, long version) {
         return new Providers(source, oidc, version, problems)
                 .noting(Kind.LDAP_AWAY, "", 0)
-                .noting(Kind.LDAP_HELD, "", 0);
+                .noting(Kind.LDAP_HELD, "", 0)
+                .noting(Kind.LDAP_UNREADABLE, "", 0);
     }
 
     Providers withOidc(Optional<OidcProvider> provider, long version) {

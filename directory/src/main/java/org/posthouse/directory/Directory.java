@@ -187,6 +187,7 @@ public final class Directory {
             return outcome instanceof LogIn.Accepted
                     ? outcome
                     : named(name)
+                            .filter(user -> !user.needsBind())
                             .flatMap(user -> AppPassword.logIn(registry.get(), user, secret))
                             .orElse(outcome);
         } catch (UncheckedIOException e) {
@@ -196,10 +197,21 @@ public final class Directory {
 
     /// The token's user is who logs in; the name, if there is one, must be of the same.
     private LogIn logInByToken(String name, String issuedFor) throws IOException {
-        Check check = (image, user) -> name.isEmpty() || user(image, name).equals(Optional.of(user))
-                ? new LogIn.Accepted(user)
-                : new LogIn.Refused();
+        Check check = (image, user) -> {
+            if (!name.isEmpty() && !user(image, name).equals(Optional.of(user))) {
+                return new LogIn.Refused();
+            }
+            requireKnownState(user);
+            return new LogIn.Accepted(user);
+        };
         return logIn(issuedFor, check, () -> {});
+    }
+
+    /// For logins that the LDAP directory does not check itself.
+    private static void requireKnownState(User user) throws IOException {
+        if (user.needsBind()) {
+            throw new IOException("the LDAP directory does not show whether " + user.address() + " is disabled");
+        }
     }
 
     private interface Check {
@@ -305,6 +317,7 @@ public final class Directory {
     private LogIn acceptAny(User user, Secret secret) throws IOException {
         Optional<LogIn> byApp = AppPassword.logIn(registry.get(), user, secret);
         if (byApp.isPresent()) {
+            requireKnownState(user);
             return byApp.get();
         }
         if (registry.get().get(UserRecords.SECOND_FACTORS, user.storedAs()).isPresent()) {
@@ -354,6 +367,6 @@ public final class Directory {
         Addresses.canonical(name)
                 .filter(address -> image.domains().containsKey(Addresses.domain(address)))
                 .ifPresent(found::add);
-        return found.names().size() == 1 ? found.users().stream().findFirst() : Optional.empty();
+        return found.names().size() == 1 ? found.users().stream().findFirst().filter(User::enabled) : Optional.empty();
     }
 }

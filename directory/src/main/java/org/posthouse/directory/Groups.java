@@ -32,6 +32,6 @@ public final class Groups {
     private static Set<String> members(DirectoryImage image, String list) {
         Recipients found = new Recipients(image.withoutForwards(), Recipients.Through.LISTS);
         found.add(list);
-        return found.users().stream().map(User::address).collect(Collectors.toUnmodifiableSet());
+        return found.users().stream().filter(User::enabled).map(User::address).collect(Collectors.toUnmodifiableSet());
     }
 }

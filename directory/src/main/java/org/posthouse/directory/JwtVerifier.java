@@ -4,28 +4,33 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
-import java.security.Signature;
-import java.security.SignatureException;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.ECGenParameterSpec;
-import java.security.spec.ECParameterSpec;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
-import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jose4j.jwa.AlgorithmConstraints;
+import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.jwt.NumericDate;
+import org.jose4j.jwt.consumer.ErrorCodes;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtConsumerBuilder;
+import org.jose4j.keys.EllipticCurves;
+import org.jose4j.lang.JoseException;
 import org.posthouse.cluster.OidcProvider;
 import org.posthouse.wire.TextFile;
 import org.slf4j.Logger;
@@ -37,10 +42,11 @@ import org.slf4j.LoggerFactory;
 public final class JwtVerifier implements TokenVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern COMPACT = Pattern.compile("[\\w=-]+\\.[\\w=-]+\\.[\\w=-]+");
     private static final int TOKEN_CHARS_MAX = 16 << 10;
     static final int KEYS_BYTES_MAX = 256 << 10;
     private static final int RSA_BITS_MIN = 2048;
-    private static final long SKEW_SECONDS = 60;
+    private static final int SKEW_SECONDS = 60;
 
     private final List<OidcProvider.Key> keys;
     private final Expected expected;
@@ -51,7 +57,12 @@ public final class JwtVerifier implements TokenVerifier {
     /// @param issuer of all tokens
     /// @param audience this service's name at the issuer
     /// @param userClaim the claim that holds the user's address: `email`, or `sub`
-    public record Expected(String issuer, String audience, String userClaim) {}
+    public record Expected(String issuer, String audience, AddressClaim userClaim) {
+        /// Refuses unverified addresses.
+        public Expected(String issuer, String audience, String userClaim) {
+            this(issuer, audience, new AddressClaim(userClaim, false, Set.of()));
+        }
+    }
 
     /// With these keys.
     public JwtVerifier(List<OidcProvider.Key> keys, Expected expected, InstantSource clock) {
@@ -77,13 +88,12 @@ public final class JwtVerifier implements TokenVerifier {
 
     static List<OidcProvider.Key> keys(String text, String from) throws IOException {
         try {
-            List<OidcProvider.Key> keys =
-                    text.contains("-----BEGIN PUBLIC KEY-----") ? pemKeys(text) : jwkKeys(JSON.readTree(text));
+            List<OidcProvider.Key> keys = text.contains("-----BEGIN PUBLIC KEY-----") ? pemKeys(text) : jwkKeys(text);
             if (keys.isEmpty()) {
                 throw new IOException(from + " holds no RSA key of 2048 bits or more and no key of P-256");
             }
             return keys;
-        } catch (JsonProcessingException e) {
+        } catch (JoseException | ClassCastException e) {
             throw new IOException(from + " holds neither a JWK set nor public keys in PEM", e);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("cannot read the keys in " + from + ": " + e.getMessage(), e);
@@ -93,7 +103,7 @@ public final class JwtVerifier implements TokenVerifier {
     /// Whether a token names a key that is not here: its issuer may have a new one.
     public boolean lacksKeyOf(String token) {
         try {
-            String id = text(JSON.readTree(decode(token.split("\\.", 2)[0])), "kid");
+            String id = text(header(token), "kid");
             return keys.stream().noneMatch(key -> key.id().equals(id));
         } catch (IOException | IllegalArgumentException _) {
             return false;
@@ -103,114 +113,86 @@ public final class JwtVerifier implements TokenVerifier {
     @Override
     public Optional<String> user(String token) {
         try {
-            return Optional.of(verified(token));
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            // The parser's message would quote the token.
-            LOG.info(
-                    "an access token was refused: {}",
-                    e instanceof JsonProcessingException ? "invalid JSON" : e.getMessage());
+            JsonNode claims = claims(token);
+            String user = text(claims, expected.userClaim().name());
+            if (user.isEmpty()) {
+                throw new IOException("it has no claim '" + expected.userClaim().name() + "'");
+            }
+            expected.userClaim().check(user, claims);
+            return Optional.of(user);
+        } catch (IOException e) {
+            LOG.info("an access token was refused: {}", e.getMessage());
             return Optional.empty();
         }
     }
 
-    private String verified(String token) throws IOException, GeneralSecurityException {
-        String[] parts = token.split("\\.", -1);
-        if (parts.length != 3 || token.length() > TOKEN_CHARS_MAX) {
+    /// The claims of a token that is genuine, for this audience, and valid now.
+    ///
+    /// @throws IOException if it is not; the message, unlike those of its causes, does not quote the token
+    public JsonNode claims(String token) throws IOException {
+        try {
+            String payload = signedPayload(token);
+            new JwtConsumerBuilder()
+                    .setSkipSignatureVerification() // done above, with each key that may fit
+                    .setExpectedIssuer(expected.issuer())
+                    .setExpectedAudience(expected.audience())
+                    .setRequireExpirationTime()
+                    .setEvaluationTime(NumericDate.fromMilliseconds(clock.millis()))
+                    .setAllowedClockSkewInSeconds(SKEW_SECONDS)
+                    .build()
+                    .process(token);
+            return JSON.readTree(payload);
+        } catch (InvalidJwtException e) {
+            throw new IOException(reason(e), e);
+        } catch (JoseException | JsonProcessingException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("it is malformed", e);
+        }
+    }
+
+    private String signedPayload(String token) throws IOException, JoseException, GeneralSecurityException {
+        if (token.length() > TOKEN_CHARS_MAX || !COMPACT.matcher(token).matches()) {
             throw new IOException("no signed JWT");
         }
-        JsonNode header = JSON.readTree(decode(parts[0]));
+        JsonNode header = header(token);
         if (header.has("crit")) {
             throw new IOException("it has critical extensions, none of which is known");
         }
-        byte[] signed = (parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII);
-        checkSignature(text(header, "alg"), text(header, "kid"), signed, decode(parts[2]));
-        JsonNode claims = JSON.readTree(decode(parts[1]));
-        checkClaims(claims);
-        // OpenID Connect Core section 5.1. Some issuers write it as text.
-        JsonNode verified = claims.path(expected.userClaim() + "_verified");
-        if (!verified.isMissingNode() && !verified.asText().equalsIgnoreCase("true")) {
-            throw new IOException("its issuer has not verified that the address is the user's");
-        }
-        String user = text(claims, expected.userClaim());
-        if (user.isEmpty()) {
-            throw new IOException("it has no claim '" + expected.userClaim() + "'");
-        }
-        return user;
-    }
-
-    private void checkSignature(String algorithm, String id, byte[] signed, byte[] signature)
-            throws IOException, GeneralSecurityException {
+        String id = text(header, "kid");
         for (OidcProvider.Key key : keys) {
-            boolean named = id.isEmpty() || key.id().isEmpty() || id.equals(key.id());
-            if (named && signs(key, algorithm, signed, signature)) {
-                return;
+            PublicKey decoded = publicKey(Base64.getDecoder().decode(key.encoded()));
+            String algorithm = decoded instanceof RSAPublicKey ? "RS256" : "ES256";
+            if (algorithm.equals(text(header, "alg"))
+                    && (id.isEmpty() || key.id().isEmpty() || id.equals(key.id()))) {
+                var signature = new JsonWebSignature();
+                signature.setAlgorithmConstraints(new AlgorithmConstraints(ConstraintType.PERMIT, algorithm));
+                signature.setCompactSerialization(token);
+                signature.setKey(decoded);
+                if (signature.verifySignature()) {
+                    return signature.getPayload();
+                }
             }
         }
-        throw new IOException("no key here has signed it (alg " + printable(algorithm) + ")");
+        throw new IOException("no key here has signed it (alg " + printable(text(header, "alg")) + ")");
     }
 
-    private static boolean signs(OidcProvider.Key key, String algorithm, byte[] signed, byte[] signature)
-            throws GeneralSecurityException {
-        PublicKey decoded = publicKey(Base64.getDecoder().decode(key.encoded()));
-        Optional<Signature> verifier = verifier(algorithm, decoded);
-        if (verifier.isEmpty()) {
-            return false;
-        }
-        verifier.get().initVerify(decoded);
-        verifier.get().update(signed);
-        try {
-            return verifier.get().verify(signature);
-        } catch (SignatureException _) {
-            return false; // by a key of another length, which may be the next
-        }
-    }
-
-    private static Optional<Signature> verifier(String algorithm, PublicKey key) throws GeneralSecurityException {
-        return switch (key) {
-            case RSAPublicKey _ when algorithm.equals("RS256") -> Optional.of(Signature.getInstance("SHA256withRSA"));
-            case ECPublicKey _
-            when algorithm.equals("ES256") -> Optional.of(Signature.getInstance("SHA256withECDSAinP1363Format"));
-            default -> Optional.empty();
+    private static String reason(InvalidJwtException e) {
+        return switch (e.getErrorDetails().isEmpty()
+                ? ErrorCodes.MISCELLANEOUS
+                : e.getErrorDetails().getFirst().getErrorCode()) {
+            case ErrorCodes.ISSUER_MISSING, ErrorCodes.ISSUER_INVALID -> "it is of another issuer";
+            case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID -> "it is for another audience";
+            case ErrorCodes.EXPIRED, ErrorCodes.EXPIRATION_MISSING -> "it has expired, or does not say when it does";
+            case ErrorCodes.NOT_YET_VALID -> "it is not valid yet";
+            default -> "its claims are malformed";
         };
     }
 
-    private void checkClaims(JsonNode claims) throws IOException {
-        if (!text(claims, "iss").equals(expected.issuer())) {
-            throw new IOException("it is of another issuer");
-        }
-        JsonNode audience = claims.path("aud");
-        boolean forUs = audience.isTextual() && audience.textValue().equals(expected.audience());
-        for (JsonNode one : audience) {
-            forUs |= one.isTextual() && one.textValue().equals(expected.audience());
-        }
-        if (!forUs) {
-            throw new IOException("it is for another audience");
-        }
-        long now = clock.instant().getEpochSecond();
-        if (!claims.path("exp").isNumber() || claims.path("exp").longValue() + SKEW_SECONDS <= now) {
-            throw new IOException("it has expired, or does not say when it does");
-        }
-        JsonNode notBefore = claims.path("nbf");
-        if (!notBefore.isMissingNode() && (!notBefore.isNumber() || notBefore.longValue() - SKEW_SECONDS > now)) {
-            throw new IOException("it is not valid yet");
-        }
-    }
-
-    private static List<OidcProvider.Key> jwkKeys(JsonNode set) throws GeneralSecurityException {
+    private static List<OidcProvider.Key> jwkKeys(String set) throws JoseException {
         List<OidcProvider.Key> keys = new ArrayList<>();
-        for (JsonNode jwk : set.path("keys")) {
-            boolean signs = text(jwk, "use").isEmpty() || text(jwk, "use").equals("sig");
-            if (signs && text(jwk, "kty").equals("RSA")) {
-                var spec = new RSAPublicKeySpec(number(jwk, "n"), number(jwk, "e"));
-                add(keys, text(jwk, "kid"), KeyFactory.getInstance("RSA").generatePublic(spec));
-            } else if (signs
-                    && text(jwk, "kty").equals("EC")
-                    && text(jwk, "crv").equals("P-256")) {
-                AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
-                curve.init(new ECGenParameterSpec("secp256r1"));
-                ECPoint point = new ECPoint(number(jwk, "x"), number(jwk, "y"));
-                var spec = new ECPublicKeySpec(point, curve.getParameterSpec(ECParameterSpec.class));
-                add(keys, text(jwk, "kid"), KeyFactory.getInstance("EC").generatePublic(spec));
+        for (JsonWebKey jwk : new JsonWebKeySet(set).getJsonWebKeys()) {
+            if (jwk.getKey() instanceof PublicKey key
+                    && (jwk.getUse() == null || jwk.getUse().equals("sig"))) {
+                add(keys, Objects.requireNonNullElse(jwk.getKeyId(), ""), key);
             }
         }
         return keys;
@@ -240,7 +222,7 @@ public final class JwtVerifier implements TokenVerifier {
         boolean usable =
                 switch (key) {
                     case RSAPublicKey rsa -> rsa.getModulus().bitLength() >= RSA_BITS_MIN;
-                    case ECPublicKey ec -> ec.getParams().getOrder().bitLength() == 256;
+                    case ECPublicKey ec -> ec.getParams().getCurve().equals(EllipticCurves.P256.getCurve());
                     default -> false;
                 };
         if (usable) {
@@ -248,12 +230,8 @@ public final class JwtVerifier implements TokenVerifier {
         }
     }
 
-    private static BigInteger number(JsonNode jwk, String field) {
-        return new BigInteger(1, decode(text(jwk, field)));
-    }
-
-    private static byte[] decode(String base64) {
-        return Base64.getUrlDecoder().decode(base64);
+    private static JsonNode header(String token) throws IOException {
+        return JSON.readTree(Base64.getUrlDecoder().decode(token.split("\\.", 2)[0]));
     }
 
     private static String text(JsonNode object, String field) {

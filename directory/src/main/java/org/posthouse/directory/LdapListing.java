@@ -20,12 +20,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.LdapAccount;
 import org.posthouse.cluster.LdapEntry;
 import org.posthouse.cluster.LdapSource;
 import org.posthouse.wire.LogText;
@@ -48,6 +52,8 @@ final class LdapListing {
     private final DirectoryImage image;
     private final Map<String, User> known;
     private final Instant now;
+    private final boolean upgraded; // all nodes know the states UNKNOWN and RECEIVE_ONLY
+    private final SortedSet<String> unreadable = new TreeSet<>();
     private final long deadline = System.nanoTime() + WITHIN.toNanos();
     private final List<Group> groups = new ArrayList<>();
     private final SortedMap<String, LdapEntry> entries = new TreeMap<>();
@@ -56,11 +62,12 @@ final class LdapListing {
     /// @param members normalised DNs
     private record Group(Set<String> members, Set<String> uids, String virtualServer) {}
 
-    LdapListing(LDAPConnection connection, LdapSource source, DirectoryImage image, Instant now) throws LDAPException {
+    LdapListing(LDAPConnection connection, LdapSource source, ClusterImage cluster, Instant now) throws LDAPException {
         this.connection = connection;
-        this.image = image;
+        image = cluster.directory();
+        upgraded = cluster.featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL;
         this.now = now;
-        schema = new LdapSchema(source.search());
+        schema = new LdapSchema(source.search(), LdapDialect.of(connection));
         known = image.ldapUsers();
         for (LdapSource.GroupPlacement placement : source.placements()) {
             groups.add(group(placement));
@@ -85,6 +92,15 @@ final class LdapListing {
     /// Which entries were skipped, and why.
     Set<String> notes() {
         return notes;
+    }
+
+    /// Which right the bind DN lacks to see who is disabled; `""` if none.
+    String missingRight() {
+        return unreadable.isEmpty()
+                ? ""
+                : "userAccountControl is unreadable for " + unreadable.getFirst()
+                        + (unreadable.size() > 1 ? " and " + (unreadable.size() - 1) + " more" : "")
+                        + "; grant the bind DN 'Read account restrictions' on user objects";
     }
 
     private void search(Filter filter, Consumer<Entry> each) throws LDAPException {
@@ -137,7 +153,7 @@ final class LdapListing {
     }
 
     private void take(Entry entry) {
-        if (!LdapSchema.account(entry)
+        if (entry.hasObjectClass("computer")
                 || (schema.addresses(entry).isEmpty() && schema.marked(entry).isEmpty())) {
             return;
         }
@@ -145,6 +161,10 @@ final class LdapListing {
         List<String> marked = ours(schema.marked(entry));
         List<String> plain = ours(schema.addresses(entry));
         List<String> candidates = marked.isEmpty() ? plain : marked;
+        boolean contact = !LdapSchema.account(entry);
+        if (contact && candidates.isEmpty()) {
+            return;
+        }
         if (id.isEmpty() || candidates.isEmpty()) {
             notes.add(LogText.quoted(entry.getDN()) + " is skipped: "
                     + (id.isEmpty()
@@ -166,21 +186,75 @@ final class LdapListing {
             notes.add(address + " gets the first " + ALIASES_MAX + " of " + aliases.size() + " aliases");
             aliases = List.copyOf(aliases.subList(0, ALIASES_MAX));
         }
-        var state = LdapSchema.disabled(entry, now) ? LdapEntry.State.DISABLED : LdapEntry.State.ACTIVE;
-        entries.put(
-                id.get(),
-                new LdapEntry(id.get(), address, aliases, state, schema.changed(entry), virtualServer(entry)));
+        String forward = forward(entry, address, aliases);
+        if (!contact || !forward.isEmpty()) {
+            LdapEntry.State state = state(entry, id.get(), address);
+            entries.put(
+                    id.get(),
+                    new LdapEntry(
+                            id.get(), address, aliases, state, schema.changed(entry), virtualServer(entry), forward));
+        }
+    }
+
+    /// Missing data enables nobody, and bounces no mail that was accepted before.
+    private LdapEntry.State state(Entry entry, String id, String address) {
+        LdapEntry.State state = schema.state(entry, now);
+        if (state == LdapEntry.State.UNKNOWN) {
+            unreadable.add(address);
+            LdapEntry.State before = Optional.ofNullable(known.get(id))
+                    .flatMap(User::ldap)
+                    .map(LdapAccount::state)
+                    .orElse(LdapEntry.State.MISSING);
+            state = switch (before) {
+                case ACTIVE, UNKNOWN -> upgraded ? LdapEntry.State.UNKNOWN : before;
+                case RECEIVE_ONLY, MISSING -> LdapEntry.State.RECEIVE_ONLY;
+                case DISABLED -> before;
+            };
+        } else if (schema.hides(entry, "accountExpires")) {
+            notes.add("accountExpires is unreadable, so expired accounts keep their app passwords; grant the bind DN"
+                    + " 'Read account restrictions', and do not use a global catalog port");
+        }
+        return state == LdapEntry.State.RECEIVE_ONLY && !upgraded ? LdapEntry.State.DISABLED : state;
+    }
+
+    /// As [LdapEntry#forward].
+    private String forward(Entry entry, String address, List<String> aliases) {
+        String value = entry.getAttributeValue(schema.forwardAttribute());
+        if (value == null) {
+            return "";
+        }
+        String target = address(value).orElse("");
+        if (target.equals(address) || aliases.contains(target)) {
+            return "";
+        }
+        if (schema.search().forwardAttribute().isEmpty()) {
+            notes.add("targetAddress is ignored; 'posthouse ldap set --forward-attribute targetAddress' routes by it");
+            return "";
+        }
+        if (target.isEmpty() || (isOurs(target) && !image.has(target))) {
+            notes.add(address + " is not forwarded to " + LogText.quoted(value) + ": "
+                    + (target.isEmpty() ? "not an SMTP address" : "nobody here has that address yet"));
+            return "";
+        }
+        return target;
     }
 
     /// Those that are mail addresses in the cluster's domains; `SIP:` and `X500:` are none.
     private List<String> ours(List<String> values) {
         return values.stream()
-                .flatMap(value ->
-                        Addresses.canonical(DECORATION.matcher(value.strip()).replaceAll("")).stream())
-                .map(address -> Addresses.spelledAsIn(image, address))
-                .filter(address -> image.domains().containsKey(Addresses.domain(address))
-                        && LogText.escaped(address).equals(address))
+                .flatMap(value -> address(value).stream())
+                .filter(this::isOurs)
                 .toList();
+    }
+
+    private boolean isOurs(String address) {
+        return image.domains().containsKey(Addresses.domain(address));
+    }
+
+    private Optional<String> address(String value) {
+        return Addresses.canonical(DECORATION.matcher(value.strip()).replaceAll(""))
+                .map(address -> Addresses.spelledAsIn(image, address))
+                .filter(address -> LogText.escaped(address).equals(address));
     }
 
     private String virtualServer(Entry entry) {

@@ -34,7 +34,7 @@ public final class LdapPasswords implements ExternalPasswords {
     private static final Duration CACHED_WITHIN = Duration.ofSeconds(2);
 
     /// How Active Directory says that an account is locked out, which any stranger can bring about.
-    private static final String LOCKED_OUT = "data 775";
+    private static final String LOCKED_OUT = "775";
 
     private final ProviderCluster cluster;
     private final PasswordVerifier hashes;
@@ -76,10 +76,10 @@ public final class LdapPasswords implements ExternalPasswords {
         }
         LdapSource source = providers.ldap().get();
         LdapAccount account = user.ldap().orElseThrow();
-        Answer answer = ask(source, account.id(), password);
         String keyed = HexFormat.of()
                 .formatHex(ScramCredential.hmac(
                         cluster.open(source.cacheSecret()).getBytes(StandardCharsets.UTF_8), password));
+        Answer answer = ask(source, connection -> bind(connection, providers, account.id(), password, keyed));
         return switch (answer.verdict()) {
             case RIGHT -> {
                 boolean caching = source.offlineDays() > 0;
@@ -147,7 +147,7 @@ public final class LdapPasswords implements ExternalPasswords {
         return servers;
     }
 
-    private Answer ask(LdapSource source, String id, String password) throws IOException {
+    private Answer ask(LdapSource source, LdapServers.Question<Answer> bind) throws IOException {
         try {
             if (turns.getQueueLength() >= PasswordVerifier.WAITING_MAX
                     || !turns.tryAcquire(TURN_WITHIN.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -158,7 +158,7 @@ public final class LdapPasswords implements ExternalPasswords {
             throw new IOException("interrupted", e);
         }
         try {
-            return servers(source).ask(connection -> bind(connection, new LdapSchema(source.search()), id, password));
+            return servers(source).ask(bind);
         } catch (IOException _) {
             return new Answer(Verdict.AWAY, 0); // each server's failure is in the log
         } finally {
@@ -167,12 +167,18 @@ public final class LdapPasswords implements ExternalPasswords {
     }
 
     /// The entry is looked up each time: its DN may be another by now, or somebody else's.
-    private Answer bind(LDAPConnection connection, LdapSchema schema, String id, String password) throws LDAPException {
+    private Answer bind(LDAPConnection connection, Providers providers, String id, String password, String keyed)
+            throws LDAPException {
+        var schema = new LdapSchema(providers.ldap().orElseThrow().search(), LdapDialect.of(connection));
         Entry entry = connection.searchForEntry(schema.request(LdapSchema.having(id)));
         if (entry == null) {
             return new Answer(Verdict.NOT_FOUND, 0);
         }
         if (LdapSchema.disabled(entry, clock.instant())) {
+            return new Answer(Verdict.WRONG, 0);
+        }
+        String attempt = WrongPasswords.fingerprint(keyed, id, providers.revision() + " " + schema.changed(entry));
+        if (cluster.wrongPasswords().contains(attempt)) {
             return new Answer(Verdict.WRONG, 0);
         }
         try {
@@ -182,9 +188,18 @@ public final class LdapPasswords implements ExternalPasswords {
             if (!e.getResultCode().isConnectionUsable()) {
                 throw e;
             }
-            boolean wrong = e.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)
-                    && !String.valueOf(e.getDiagnosticMessage()).contains(LOCKED_OUT);
-            return new Answer(wrong ? Verdict.WRONG : Verdict.LOCKED, 0);
+            String reason = LdapServers.windowsReason(e);
+            if (!e.getResultCode().equals(ResultCode.INVALID_CREDENTIALS)
+                    || reason.equals(LOCKED_OUT)
+                    || LdapSchema.lockedOut(entry)) {
+                return new Answer(Verdict.LOCKED, 0);
+            }
+            // Other reasons, such as logon hours, can end while the password stays the same.
+            if (reason.isEmpty() || reason.equals(LdapServers.WRONG_PASSWORD)) {
+                cluster.wrongPasswords()
+                        .add(attempt, schema.holdsPassword(entry) ? WrongPasswords.LONG : WrongPasswords.SHORT);
+            }
+            return new Answer(Verdict.WRONG, 0);
         }
     }
 }

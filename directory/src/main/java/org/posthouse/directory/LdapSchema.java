@@ -18,12 +18,28 @@ import org.posthouse.cluster.LdapEntry;
 import org.posthouse.cluster.LdapSource;
 
 /// Reads entries as Active Directory, OpenLDAP and 389 Directory Server write them.
-record LdapSchema(LdapSource.Search search) {
+record LdapSchema(LdapSource.Search search, LdapDialect dialect) {
     static final String GUID = "objectGUID";
 
     private static final List<String> IDS = List.of(GUID, "nsUniqueId", "entryUUID");
-    private static final List<String> STATES =
-            List.of("userAccountControl", "accountExpires", "nsAccountLock", "pwdAccountLockedTime", "shadowExpire");
+    private static final String MODIFIED = "modifyTimestamp";
+    private static final String RECIPIENT_TYPE = "msExchRecipientTypeDetails";
+    private static final List<String> STATES = List.of(
+            "userAccountControl",
+            "accountExpires",
+            "msDS-UserAccountDisabled",
+            "nsAccountLock",
+            "pwdAccountLockedTime",
+            "shadowExpire",
+            RECIPIENT_TYPE);
+
+    /// Written by OpenLDAP's ppolicy and lastbind on a bind.
+    private static final List<String> BIND_TRACES = List.of("pwdFailureTime", "pwdLastSuccess", "authTimestamp");
+
+    /// Recipient types whose accounts are disabled by design: linked, shared, room and equipment mailboxes, and the
+    /// last three in Exchange Online.
+    private static final long MAILBOXES_WITHOUT_LOGIN = 2 | 4 | 16 | 32 | 1L << 33 | 1L << 34 | 1L << 35;
+
     private static final String PRIMARY = "SMTP:";
     private static final int ACCOUNT_DISABLE = 2; // a bit of userAccountControl
     private static final String LOCKED_FOR_GOOD = "000001010000Z"; // any other time is a lockout after wrong passwords
@@ -34,7 +50,8 @@ record LdapSchema(LdapSource.Search search) {
         String[] attributes = Stream.of(
                         IDS,
                         STATES,
-                        List.of("objectClass", "uid", search.addressAttribute()),
+                        BIND_TRACES,
+                        List.of("objectClass", "uid", search.addressAttribute(), forwardAttribute()),
                         search.aliasAttributes(),
                         search.changedAttributes())
                 .flatMap(List::stream)
@@ -87,8 +104,47 @@ record LdapSchema(LdapSource.Search search) {
                 .toList();
     }
 
+    /// Exchange's is read even if none is set, to tell the operator about it.
+    String forwardAttribute() {
+        return search.forwardAttribute().isEmpty() ? LdapSource.Search.TARGET_ADDRESS : search.forwardAttribute();
+    }
+
     static List<String> values(Entry entry, String attribute) {
         return entry.hasAttribute(attribute) ? List.of(entry.getAttributeValues(attribute)) : List.of();
+    }
+
+    private static boolean windowsAccount(Entry entry) {
+        return entry.hasAttribute(GUID) && (entry.hasObjectClass("user") || !entry.hasAttribute("objectClass"));
+    }
+
+    /// Whether an attribute that every account of a Windows domain has is withheld from us.
+    boolean hides(Entry entry, String attribute) {
+        return dialect != LdapDialect.AD_LDS && windowsAccount(entry) && !entry.hasAttribute(attribute);
+    }
+
+    /// Never `MISSING`.
+    LdapEntry.State state(Entry entry, Instant now) {
+        if (!account(entry)) {
+            return LdapEntry.State.RECEIVE_ONLY;
+        }
+        if (disabled(entry, now)) {
+            return (number(entry, RECIPIENT_TYPE) & MAILBOXES_WITHOUT_LOGIN) != 0
+                    ? LdapEntry.State.RECEIVE_ONLY
+                    : LdapEntry.State.DISABLED;
+        }
+        return hides(entry, "userAccountControl") ? LdapEntry.State.UNKNOWN : LdapEntry.State.ACTIVE;
+    }
+
+    /// Whether ppolicy may be rejecting even the right password.
+    static boolean lockedOut(Entry entry) {
+        return entry.hasAttribute("pwdAccountLockedTime");
+    }
+
+    /// Whether the directory evidently holds the password itself, and does not pass binds on to another service.
+    boolean holdsPassword(Entry entry) {
+        return windowsAccount(entry)
+                || search.changedAttributes().stream()
+                        .anyMatch(name -> !name.equalsIgnoreCase(MODIFIED) && entry.hasAttribute(name));
     }
 
     /// Whether the account is disabled or has expired.
@@ -98,13 +154,20 @@ record LdapSchema(LdapSource.Search search) {
         return (number(entry, "userAccountControl") & ACCOUNT_DISABLE) != 0
                 || (expires > 0 && windowsMillis(expires) <= now.toEpochMilli())
                 || (lastDay > 0 && lastDay <= ChronoUnit.DAYS.between(Instant.EPOCH, now))
+                || Boolean.parseBoolean(entry.getAttributeValue("msDS-UserAccountDisabled"))
                 || Boolean.parseBoolean(entry.getAttributeValue("nsAccountLock"))
                 || LOCKED_FOR_GOOD.equals(entry.getAttributeValue("pwdAccountLockedTime"));
     }
 
     /// As [LdapEntry#changed].
     long changed(Entry entry) {
+        // Where binds modify the entry, anybody could sign its user out.
+        boolean bindsModify = dialect == LdapDialect.OPENLDAP_PPOLICY
+                || windowsAccount(entry)
+                || BIND_TRACES.stream().anyMatch(entry::hasAttribute);
+        boolean skipModified = bindsModify && search.changedAttributes().size() > 1;
         String value = search.changedAttributes().stream()
+                .filter(name -> !(skipModified && name.equalsIgnoreCase(MODIFIED)))
                 .flatMap(name -> values(entry, name).stream())
                 .findFirst()
                 .orElse("");

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.posthouse.cluster.LdapSource;
@@ -26,7 +28,13 @@ import org.slf4j.LoggerFactory;
 final class LdapServers {
     private static final Logger LOG = LoggerFactory.getLogger(LdapServers.class);
 
+    private static final Pattern WINDOWS_REASON = Pattern.compile("\\bdata (\\p{XDigit}{3})\\b");
+
+    /// A [#windowsReason].
+    static final String WRONG_PASSWORD = "52e";
+
     private final LdapSource.Connection settings;
+    private final WrongPasswords wrong;
     private final String password;
     private final SSLContext tls;
     private final Duration timeout;
@@ -41,6 +49,7 @@ final class LdapServers {
     LdapServers(LdapSource.Connection settings, ProviderCluster cluster, Duration timeout) throws IOException {
         this.settings = settings;
         this.timeout = timeout;
+        wrong = cluster.wrongPasswords();
         password = settings.bindDn().isEmpty() ? "" : cluster.open(settings.bindPassword());
         tls = ProviderTls.context(settings.authorities());
     }
@@ -121,8 +130,31 @@ final class LdapServers {
             }
         }
         if (!settings.bindDn().isEmpty()) {
-            connection.bind(settings.bindDn(), password);
+            bind(connection, url);
         }
+    }
+
+    /// Probes with an outdated password would keep a Windows service account locked. A password that is entered
+    /// again is encrypted differently, and so is tried at once.
+    private void bind(LDAPConnection connection, LDAPURL url) throws LDAPException {
+        String attempt = WrongPasswords.fingerprint(url.toString(), settings.bindDn(), settings.bindPassword());
+        if (wrong.contains(attempt)) {
+            throw new LDAPException(ResultCode.INVALID_CREDENTIALS);
+        }
+        try {
+            connection.bind(settings.bindDn(), password);
+        } catch (LDAPException e) {
+            if (windowsReason(e).equals(WRONG_PASSWORD)) {
+                wrong.add(attempt, WrongPasswords.LONG);
+            }
+            throw e;
+        }
+    }
+
+    /// The code that Active Directory gives for a failed bind; `""` from other servers.
+    static String windowsReason(LDAPException e) {
+        Matcher reason = WINDOWS_REASON.matcher(String.valueOf(e.getDiagnosticMessage()));
+        return reason.find() ? reason.group(1) : "";
     }
 
     private static String reason(LDAPException e) {

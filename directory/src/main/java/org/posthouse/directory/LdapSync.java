@@ -74,6 +74,9 @@ public final class LdapSync {
         cluster.note(providers.revision(), Providers.Kind.LDAP_AWAY, "");
         cluster.note(
                 providers.revision(), Providers.Kind.LDAP_HELD, planned.report().held());
+        if (image.featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL) {
+            cluster.note(providers.revision(), Providers.Kind.LDAP_UNREADABLE, planned.missingRight());
+        }
         return planned.report();
     }
 
@@ -82,20 +85,23 @@ public final class LdapSync {
         return plan(cluster.image().named(), source, flags).report();
     }
 
-    private record Planned(List<LdapPlan.Step> steps, Report report) {}
+    private record Planned(List<LdapPlan.Step> steps, Report report, String missingRight) {}
 
     private Planned plan(ClusterImage image, LdapSource source, Set<Flag> flags) throws IOException {
         LdapServers servers = new LdapServers(source.connection(), cluster, timeout);
-        LdapListing listing =
-                servers.ask(connection -> new LdapListing(connection, source, image.directory(), clock.instant()));
+        LdapListing listing = servers.ask(connection -> new LdapListing(connection, source, image, clock.instant()));
         LdapPlan plan = LdapPlan.of(image, listing.entries(), flags.contains(Flag.ADOPT), flags.contains(Flag.FORCE));
         List<String> notes = new ArrayList<>(flags.contains(Flag.ALL_SERVERS) ? servers.checkAll() : List.of());
+        if (!listing.missingRight().isEmpty()) {
+            notes.add(listing.missingRight());
+        }
         notes.addAll(plan.notes());
         notes.addAll(listing.notes());
         List<String> changes = plan.steps().stream().map(LdapPlan.Step::text).toList();
         return new Planned(
                 plan.steps(),
-                new Report(listing.entries().size(), changes.size(), cut(changes), cut(notes), plan.held()));
+                new Report(listing.entries().size(), changes.size(), cut(changes), cut(notes), plan.held()),
+                listing.missingRight());
     }
 
     private static List<String> cut(List<String> lines) {

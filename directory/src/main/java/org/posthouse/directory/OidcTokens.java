@@ -49,7 +49,8 @@ public final class OidcTokens implements TokenVerifier {
                 .oidc()
                 .map(provider -> new JwtVerifier(
                         provider.keys(),
-                        new JwtVerifier.Expected(provider.issuer(), provider.audience(), provider.userClaim()),
+                        new JwtVerifier.Expected(
+                                provider.issuer(), provider.audience(), AddressClaim.of(provider, cluster.image())),
                         clock));
     }
 

@@ -20,6 +20,9 @@ public interface ProviderCluster {
     /// Decrypts a secret of the [Providers].
     String open(String sealed) throws IOException;
 
+    /// What the directory has rejected lately, at any node.
+    WrongPasswords wrongPasswords();
+
     /// As [#image] has them.
     default Providers providers() {
         return image().directory().providers();

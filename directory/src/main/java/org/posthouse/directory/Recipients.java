@@ -132,11 +132,11 @@ final class Recipients {
     private boolean user(User user) {
         Forward forward = image.forwards().get(user.address());
         boolean forwarded = forward != null && forward(forward);
-        if (user.enabled() && (!forwarded || forward.keepCopy())) {
+        if (user.takesMail() && (!forwarded || forward.keepCopy())) {
             users.put(user.address(), user);
         }
-        disabled |= !user.enabled();
-        return forwarded || user.enabled();
+        disabled |= !user.takesMail();
+        return forwarded || user.takesMail();
     }
 
     private boolean forward(Forward forward) {

@@ -1,10 +1,12 @@
 package org.posthouse.directory;
 
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.posthouse.cluster.Change;
@@ -12,13 +14,18 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.Coordinator;
 import org.posthouse.cluster.Decision;
+import org.posthouse.cluster.Event;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.ProviderCommand;
+import org.posthouse.testkit.Wait;
 
 /// An image with the real decisions, and a clock.
 final class FakeCluster implements ProviderCluster, InstantSource {
     Instant now = Instant.parse("2026-06-01T12:00:00Z");
     private ClusterImage image = ClusterImage.EMPTY;
+
+    final WrongPasswords otherNode = new WrongPasswords(this, (_, _) -> {});
+    WrongPasswords wrong = new WrongPasswords(this, otherNode::learn);
 
     FakeCluster() throws IOException {
         var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
@@ -37,6 +44,30 @@ final class FakeCluster implements ProviderCluster, InstantSource {
         }
         image = image.apply(new Change(image.version(), millis(), decision.events()))
                 .image();
+    }
+
+    void featureLevel(int level) {
+        image = image.apply(new Change(image.version(), millis(), List.of(new Event.FeatureLevelRaised(level))))
+                .image();
+    }
+
+    /// As a node checks logins. A token is its user's address.
+    Directory directory() {
+        var hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
+        return new Directory(
+                        () -> image.directory(),
+                        () -> image.directory(),
+                        hashes,
+                        () -> "id",
+                        Optional::of,
+                        new LdapPasswords(this, hashes, this, Wait.PATIENCE),
+                        Redirects.NONE)
+                .withAppPasswords(() -> image.registry());
+    }
+
+    @Override
+    public WrongPasswords wrongPasswords() {
+        return wrong;
     }
 
     @Override

@@ -31,6 +31,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.OidcProvider;
 import org.posthouse.cluster.ProviderCommand;
 import org.posthouse.cluster.Providers;
@@ -255,6 +257,54 @@ class JwtVerifierTest {
             node.refresh();
             assertThat(node.user(token)).as("withdrawn").isEmpty();
             assertThat(cluster.providers().problems()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # issuer                         | claims                                 | by default | if lenient
+            login.microsoftonline.com/t/v2.0 | "xms_edov":false                       | false      | false
+            login.microsoftonline.com/t/v2.0 | "xms_edov":"0","email_verified":true   | false      | false
+            login.microsoftonline.com/t/v2.0 | "acct":1                               | false      | false
+            sts.windows.net/t/               | "idp":"https://sts.windows.net/other/" | false      | false
+            accounts.google.com              | "email_verified":true                  | false      | false
+            accounts.google.com              | "hd":"foreign.example"                 | false      | false
+            authentik.example                | "email_verified":false                 | false      | true
+            login.microsoftonline.com/t/v2.0 | "acct":1,"xms_edov":true               | true       | true
+            login.microsoftonline.com/t/v2.0 | "acct":0                               | true       | true
+            sts.windows.net/t/               | "idp":"https://sts.windows.net/t/"     | true       | true
+            accounts.google.com              | "hd":"Example.org"                     | true       | true
+            accounts.google.com              | "hd":"xn--bcher-kva.example"           | true       | true
+            okta.example                     | "idp":"0oa1"                           | true       | true
+            """)
+    void theIssuerMustVouchForTheAddress(String issuer, String more, boolean byDefault, boolean ifLenient)
+            throws Exception {
+        String token = byRsa(valid().replace("id.example.org", issuer).replace("}", ",\"tid\":\"t\"," + more + "}"));
+        FakeCluster cluster = new FakeCluster();
+        var node = new OidcTokens(cluster, TokenVerifier.NONE, cluster, Wait.PATIENCE);
+        var keys = JwtVerifier.keys(jwks(), "test");
+        for (boolean lenient : List.of(false, true)) {
+            var provider =
+                    new OidcProvider("https://" + issuer, "mail", "email", OidcProvider.FILE, List.of(), keys, lenient);
+            cluster.run(new ProviderCommand.SetOidc(Optional.of(provider)));
+            assertThat(node.user(token).isPresent()).isEqualTo(lenient ? ifLenient : byDefault);
+        }
+    }
+
+    @Test
+    void valuesOfTheWrongTypeAreRefused() throws Exception {
+        JwtVerifier verifier = verifier(jwks());
+        for (String more : List.of("\"kid\":[]", "\"cty\":1", "\"b64\":7", "\"alg\":\"RS256\"")) {
+            assertThat(verifier.user(unsigned("{\"alg\":\"RS256\"," + more + "}", valid()) + ".AAAA"))
+                    .isEmpty();
+        }
+        assertThat(verifier.user(unsigned("{\"alg\":\"ES256\"}", valid()) + ".A"))
+                .isEmpty();
+        for (String claims : List.of("[]", "null", claims(",\"aud\":1,\"exp\":\"x\""))) {
+            assertThat(verifier.user(byRsa(claims))).isEmpty();
+        }
+        for (String keys : List.of("", "null", "[]", "{}", "{\"keys\":1}", "{\"keys\":[1,null]}")) {
+            assertThatThrownBy(() -> verifier(keys)).as(keys).isInstanceOf(IOException.class);
         }
     }
 }

@@ -5,6 +5,7 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSearchEntry;
 import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSearchRequest;
+import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSimpleBindRequest;
 import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.Modification;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.LdapSource;
 import org.posthouse.cluster.ProviderCommand;
+import org.posthouse.login.Secret;
 import org.posthouse.testkit.Wait;
 
 /// An LDAP server in memory, and a cluster that takes its users.
@@ -32,6 +35,7 @@ abstract class LdapFixture {
     static final String BASE = "dc=example,dc=org";
     static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
+    final List<String> binds = new CopyOnWriteArrayList<>(); // their passwords
     FakeCluster cluster;
     InMemoryDirectoryServer server;
     volatile Function<ReadOnlySearchRequest, ResultCode> searches = _ -> ResultCode.SUCCESS;
@@ -57,10 +61,18 @@ abstract class LdapFixture {
         config.addInMemoryOperationInterceptor(new InMemoryOperationInterceptor() {
             @Override
             public void processSearchRequest(InMemoryInterceptedSearchRequest search) throws LDAPException {
+                if (search.getRequest().getBaseDN().isEmpty()) {
+                    return; // the root DSE
+                }
                 ResultCode result = searches.apply(search.getRequest());
                 if (!result.equals(ResultCode.SUCCESS)) {
                     throw new LDAPException(result);
                 }
+            }
+
+            @Override
+            public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest bind) {
+                binds.add(bind.getRequest().getPassword().stringValue());
             }
 
             @Override
@@ -89,7 +101,8 @@ abstract class LdapFixture {
                 "(objectClass=person)",
                 "mail",
                 List.of("proxyAddresses"),
-                List.of("pwdLastSet", "pwdChangedTime"));
+                List.of("pwdLastSet", "pwdChangedTime"),
+                "targetAddress");
         return new LdapSource(connection, search, List.of(groups), 60, offlineDays, "cache secret");
     }
 
@@ -122,6 +135,29 @@ abstract class LdapFixture {
 
     DirectoryImage image() {
         return cluster.image().directory();
+    }
+
+    /// Who gets the mail for a name; nobody if it is refused.
+    List<String> recipients(String name) {
+        return Directory.resolve(image(), at(name)) instanceof Resolution.Local local ? local.names() : List.of();
+    }
+
+    boolean logsIn(String name, String password) throws IOException {
+        return cluster.directory().logIn(at(name), new Secret.Password(password)) instanceof Directory.LogIn.Accepted;
+    }
+
+    /// Uses a real server, with `modifyTimestamp` as the last resort, as `ldap set` does.
+    void use(String url, String base, String bindDn, String password) throws IOException {
+        var changed = List.of("pwdLastSet", "pwdChangedTime", "modifyTimestamp");
+        var search = new LdapSource.Search(
+                base, "(objectClass=person)", "mail", List.of("proxyAddresses"), changed, "targetAddress");
+        set(new LdapSource(
+                new LdapSource.Connection(List.of(url), false, List.of(), bindDn, password),
+                search,
+                List.of(),
+                60,
+                7,
+                "cache secret"));
     }
 
     User user(String name) {

@@ -97,4 +97,25 @@ class LdapPasswordsTest extends LdapFixture {
         assertThat(user("ann").passwordHash()).isEmpty();
         assertThat(user("ann").generation()).isGreaterThan(before.generation());
     }
+
+    @Test
+    void noNodeSendsAWrongPasswordAgainUntilItMayBeRight() throws Exception {
+        assertThat(logIn("next")).isEmpty();
+        assertThat(logIn("next")).isEmpty();
+        cluster.wrong = cluster.otherNode;
+        cluster.now = cluster.now.plus(Duration.ofMinutes(59));
+        assertThat(logIn("next")).isEmpty();
+        assertThat(binds).containsOnlyOnce("next");
+        cluster.now = cluster.now.plus(Duration.ofMinutes(1));
+        assertThat(logIn("next")).isEmpty();
+        assertThat(binds).filteredOn("next"::equals).hasSize(2);
+        change("ann", "userPassword", "next");
+        change("ann", "pwdLastSet", "134000000100000000");
+        assertThat(logIn("next")).isPresent();
+
+        assertThat(node.verify(user("bob"), "next")).isEmpty();
+        change("bob", "userPassword", "next"); // his entry does not show it
+        cluster.now = cluster.now.plus(Duration.ofMinutes(5));
+        assertThat(node.verify(user("bob"), "next")).isPresent();
+    }
 }

@@ -83,6 +83,7 @@ record SignInApi(WebmailSignIn signIn) {
                         switch (Problem.of(e).status()) {
                             case 403 -> "refused";
                             case 404 -> "unknown-user";
+                            case 409 -> "unverified";
                             default -> "unavailable";
                         };
                 call.redirect(HOME + "?openid=" + why);

@@ -306,12 +306,7 @@ class AccountApiTest {
 
     private void refusals(MockProvider provider) {
         for (String wrong : List.of(
-                "{'nonce':'old'}",
-                "{'aud':'mail'}",
-                "{'azp':'other'}",
-                "{'iss':'other'}",
-                "{'exp':1}",
-                "{'email_verified':false}")) {
+                "{'nonce':'old'}", "{'aud':'mail'}", "{'azp':'other'}", "{'iss':'other'}", "{'exp':1}", "{'sub':''}")) {
             assertThat(signIn(provider, claims -> claims.put("email", ANN).setAll((ObjectNode) parsed(wrong))))
                     .as(wrong)
                     .isEqualTo("/mail/?openid=refused");
@@ -320,6 +315,14 @@ class AccountApiTest {
         for (String change : List.of("&state=x", "&iss=other&state=")) {
             String back = provider.authorize(ann.navigate("openid"), right).toString();
             assertThat(ann.navigate(back.replace("&state=", change))).endsWith("refused");
+        }
+        provider.userInfo.put("sub", "4711").put("email", ANN);
+        for (String flag : List.of("email_verified", "xms_edov")) {
+            assertThat(signIn(provider, claims -> claims.put("email", ANN).put(flag, false)))
+                    .endsWith("unverified");
+            assertThat(signIn(provider, claims -> claims.put(flag, false)))
+                    .as("with the address in the user information")
+                    .endsWith("unverified");
         }
         provider.userInfo.put("sub", "another").put("email", ANN);
         assertThat(signIn(provider, _ -> {})).endsWith("refused");

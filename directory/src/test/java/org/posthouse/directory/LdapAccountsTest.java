@@ -1,0 +1,137 @@
+package org.posthouse.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.posthouse.cluster.AddressingCommand;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Command;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.cluster.Forward;
+import org.posthouse.cluster.LdapEntry;
+import org.posthouse.cluster.LdapSource;
+import org.posthouse.cluster.ProviderCommand;
+import org.posthouse.cluster.Providers;
+import org.posthouse.login.Secret;
+
+/// Who may log in, and who gets mail, by the attributes of Active Directory and Exchange.
+@Timeout(120)
+class LdapAccountsTest extends LdapFixture {
+    private void account(String name, int control) throws Exception {
+        person(name, "objectClass: user", "objectGUID: " + name, "accountExpires: 0", "userAccountControl: " + control);
+    }
+
+    private void hideStates() throws Exception {
+        account("new", 514);
+        for (String name : List.of("ann", "gone", "new")) {
+            change(name, "userAccountControl");
+        }
+        assertThat(sync().notes())
+                .singleElement()
+                .asString()
+                .contains("ann@example.org and 2 more", "Read account restrictions");
+        assertThat(image().users().values()).filteredOn(User::enabled).containsExactly(user("ann"));
+    }
+
+    @Test
+    void anUnreadableStateEnablesNobodyAndLeavesOnlyTheBind() throws Exception {
+        account("ann", 512);
+        account("gone", 514);
+        sync();
+        User before = user("ann");
+        cluster.run(AppPassword.add(cluster.image(), before, "phone", "app", 0));
+        hideStates();
+        assertThat(cluster.providers().problem(Providers.Kind.LDAP_UNREADABLE)).isPresent();
+        assertThat(user("ann").generation()).isGreaterThan(before.generation());
+        assertThatThrownBy(() -> logsIn("ann", "app")).hasMessageContaining("does not show");
+        assertThatThrownBy(() -> cluster.directory().logIn("", new Secret.BearerToken(at("ann"))))
+                .hasMessageContaining("does not show");
+        assertThat(logsIn("ann", "secret")).isTrue();
+        assertThat(logsIn("new", "secret")).isFalse();
+        assertThat(recipients("new")).containsExactly(at("new"));
+        assertThat(sync().changes()).isEmpty();
+        for (String name : List.of("ann", "gone", "new")) {
+            change(name, "userAccountControl", "512");
+        }
+        sync();
+        assertThat(logsIn("ann", "app")).isTrue();
+        assertThat(cluster.providers().problems()).isEmpty();
+    }
+
+    @Test
+    void nothingNewIsStoredDuringAnUpgrade() throws Exception {
+        cluster.featureLevel(ClusterImage.NEIGHBOURS_LEVEL - 1);
+        LdapSource source = cluster.providers().ldap().orElseThrow();
+        assertThatThrownBy(() -> set(source)).hasMessageContaining("feature level");
+        var search = new LdapSource.Search(BASE, "(mail=*)", "mail", List.of(), List.of(), null);
+        set(new LdapSource(source.connection(), search, List.of(), 60, 7, "cache secret"));
+        account("ann", 512);
+        account("gone", 514);
+        change("gone", "msExchRecipientTypeDetails", "4");
+        sync();
+        hideStates();
+        change("ann", "targetAddress", "SMTP:ann@cloud.example");
+        assertThat(sync().notes()).anyMatch(note -> note.contains("--forward-attribute"));
+        assertThat(image().forwards()).isEmpty();
+        assertThat(cluster.providers().problems()).isEmpty();
+        assertThat(image().users().values())
+                .extracting(user -> user.ldap().orElseThrow().state())
+                .containsOnly(LdapEntry.State.ACTIVE, LdapEntry.State.DISABLED);
+        assertThatThrownBy(() -> cluster.run(new Command.SetEnabled(at("ann"), false, true)))
+                .hasMessageContaining("every node");
+    }
+
+    @Test
+    void sharedAndRoomMailboxesGetMailButNoLogin() throws Exception {
+        for (String type : List.of("1", "2", "4", "16", "32", "34359738368")) {
+            account(type, 514);
+            change(type, "msExchRecipientTypeDetails", type);
+            sync();
+            assertThat(recipients(type)).as(type).hasSize(type.equals("1") ? 0 : 1);
+            assertThat(cluster.directory().logIn("", new Secret.BearerToken(at(type))))
+                    .isInstanceOf(Directory.LogIn.Refused.class);
+        }
+        cluster.run(new Command.SetEnabled(at("1"), false, true));
+        cluster.run(new Command.SetEnabled(at("2"), false));
+        sync();
+        cluster.run(new ProviderCommand.SetLdap(Optional.empty()));
+        assertThat(image().users().values())
+                .noneMatch(User::enabled)
+                .filteredOn(user -> !user.takesMail())
+                .containsExactly(user("2"));
+    }
+
+    @Test
+    void targetAddressIsAForwardThatFollowsTheEntry() throws Exception {
+        person("ann", "targetAddress: SMTP:Ann@Cloud.example");
+        person("partner", "objectClass: contact", "targetAddress: p@far.example");
+        person("card", "objectClass: contact");
+        person("self", "targetAddress: smtp:" + at("self"));
+        person("typo", "targetAddress: smtp:" + at("nobody"));
+        person("fax", "targetAddress: FAX:123");
+        assertThat(sync().notes()).hasSize(2).allMatch(note -> note.matches("(typo|fax)@.* is not forwarded.*"));
+        assertThat(image().forwards()).containsOnlyKeys(at("ann"), at("partner"));
+        assertThat(recipients("partner")).containsExactly("forward:" + at("partner"));
+        assertThat(user("partner").enabled()).isFalse();
+        assertThat(user("card")).isNull();
+        assertThatThrownBy(() -> cluster.run(new AddressingCommand.RemoveForward(at("ann"))))
+                .hasMessageContaining("change it there");
+
+        var own = new Forward(at("self"), List.of("me@home.example"), true);
+        cluster.run(new AddressingCommand.SetForward(own));
+        change("self", "targetAddress", "self@cloud.example");
+        change("ann", "mail", at("lee"));
+        change("ann", "targetAddress", "lee@cloud.example");
+        server.delete(dn("partner"));
+        assertThat(sync().notes()).anyMatch(note -> note.contains("another forward is set here"));
+        assertThat(image().forwards().values())
+                .containsExactly(new Forward(at("lee"), List.of("lee@cloud.example"), false), own);
+        change("ann", "targetAddress");
+        assertThat(sync().changes()).containsExactly("lee@example.org: no longer forwarded");
+        assertThat(recipients("lee")).containsExactly(at("lee"));
+    }
+}
