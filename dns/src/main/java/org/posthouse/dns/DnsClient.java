@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.smtp.Answer;
 import org.xbill.DNS.AAAARecord;
 import org.xbill.DNS.ARecord;
 import org.xbill.DNS.CNAMERecord;
@@ -35,7 +36,7 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /// Asks name servers, one after the other until one knows: what a single one cannot say (SERVFAIL, REFUSED,
-/// silence, an answer cut short) is no answer. For a thread that is interrupted nobody is asked any more.
+/// silence, a referral, an answer cut short) is no answer. For a thread that is interrupted nobody is asked any more.
 public final class DnsClient implements MailDns {
     private static final int ROUNDS = 2;
     private static final int ALIASES_MAX = 8;
@@ -194,8 +195,8 @@ public final class DnsClient implements MailDns {
                     SimpleResolver resolver = new SimpleResolver(server);
                     resolver.setTimeout(patience.multipliedBy(round));
                     Message reply = resolver.send(question);
-                    int code = reply.getRcode();
-                    if (code == Rcode.NOERROR || code == Rcode.NXDOMAIN) {
+                    Optional<String> defect = defect(reply);
+                    if (defect.isEmpty()) {
                         if (!server.getAddress().isLoopbackAddress()) {
                             // Anybody on the way may have set it (RFC 7672 section 2.1.1).
                             reply.getHeader().unsetFlag(Flags.AD);
@@ -203,12 +204,32 @@ public final class DnsClient implements MailDns {
                         cache.put(key, reply);
                         return reply;
                     }
-                    last = new IOException(server.getHostString() + " says " + Rcode.string(code));
+                    last = new IOException(server.getHostString() + " " + defect.get());
                 } catch (IOException e) {
                     last = new IOException(server.getHostString() + " does not answer", e);
                 }
             }
         }
         throw last;
+    }
+
+    /// Why a reply is unusable. A missing record counts only if the server resolved the name or is its authority.
+    private static Optional<String> defect(Message reply) {
+        int code = reply.getRcode();
+        if (code != Rcode.NOERROR && code != Rcode.NXDOMAIN) {
+            return Optional.of("says " + Rcode.string(code));
+        }
+        if (reply.getHeader().getFlag(Flags.AA)
+                || (code == Rcode.NOERROR && !reply.getSection(Section.ANSWER).isEmpty())) {
+            return Optional.empty();
+        }
+        List<Integer> authority = reply.getSection(Section.AUTHORITY).stream()
+                .map(Record::getType)
+                .toList();
+        // RFC 2308 section 2.2.
+        boolean referral = code == Rcode.NOERROR && authority.contains(Type.NS) && !authority.contains(Type.SOA);
+        return referral || !reply.getHeader().getFlag(Flags.RA)
+                ? Optional.of("is not a recursive resolver; check the setting name-servers")
+                : Optional.empty();
     }
 }

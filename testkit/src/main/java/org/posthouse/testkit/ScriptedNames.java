@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -34,6 +35,7 @@ public final class ScriptedNames implements AutoCloseable {
     private final List<Name> signed = new CopyOnWriteArrayList<>();
     private final ServerSocket tcp;
     private final DatagramSocket udp;
+    private volatile Consumer<Message> edit = _ -> {};
     private volatile int seconds;
     private volatile boolean cutShort;
     private volatile boolean silentOnTcp;
@@ -91,6 +93,17 @@ public final class ScriptedNames implements AutoCloseable {
     /// Answers all questions about a name with a failure; with -1 not at all.
     public ScriptedNames failing(String name, int code) {
         codes.put(name + ".", code);
+        return this;
+    }
+
+    /// Answers without recursion or authority, as a server that is no resolver does.
+    public ScriptedNames lame() {
+        return editing(reply -> reply.getHeader().unsetFlag(Flags.RA));
+    }
+
+    /// Changes each regular reply before it is sent.
+    public ScriptedNames editing(Consumer<Message> edit) {
+        this.edit = edit;
         return this;
     }
 
@@ -175,6 +188,7 @@ public final class ScriptedNames implements AutoCloseable {
         if (zone.keySet().stream().noneMatch(key -> key.regionMatches(true, 0, prefix, 0, prefix.length()))) {
             reply.getHeader().setRcode(Rcode.NXDOMAIN);
         }
+        edit.accept(reply);
         return reply;
     }
 

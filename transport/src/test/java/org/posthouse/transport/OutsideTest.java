@@ -345,6 +345,8 @@ class OutsideTest extends OutsideFixture {
         names.failing("far.example", 2);
         outside = outside(PATIENT);
         assertThat(send(PLAIN, "far.example", A)).hasToString("{a=451 4.4.3}");
+        names.lame();
+        assertThat(send(PLAIN, "other.example", "a@other.example")).hasToString("{a=451 4.4.3}");
         assertThat(server.received).isEmpty();
     }
 
