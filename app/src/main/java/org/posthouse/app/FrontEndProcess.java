@@ -91,7 +91,7 @@ public final class FrontEndProcess {
                         .clients(access.listener(), access.through()),
                 identity);
         running.complete(started);
-        Readings.offer(setup.name(), started.services());
+        Readings.offer(setup.name(), started.services(), started.incoming());
         Renewal _ = Renewal.start(identity, setup.authority(), started::nodes);
         return started;
     }

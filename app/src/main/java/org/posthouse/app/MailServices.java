@@ -163,6 +163,10 @@ public final class MailServices {
         this.quotas = quotas;
     }
 
+    IncomingChecks incoming() {
+        return incoming;
+    }
+
     /// A virtual server as it is planned: its storage group, the address that moves with it if it has one, a system
     /// attendant on these, and IMAP, SMTP and the transport above, side by side.
     ///

@@ -249,7 +249,8 @@ public final class NodeProcess {
                 () -> mail.sessions().size()
                         + pop3.sessions().count()
                         + news.sessions().count(),
-                news::failingFeeds);
+                news::failingFeeds,
+                mail.incoming());
         monitoring = new NodeMonitoring(setup, agent.join(), readings, certificates, channels);
         monitoring.register(services);
     }

@@ -26,6 +26,8 @@ import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Failovers;
 import org.posthouse.monitoring.Reading;
 import org.posthouse.quarantine.Quarantine;
+import org.posthouse.smtp.BlockListHealth;
+import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.Trace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ final class Readings {
     private final LongSupplier sessions;
     private final Function<String, List<String>> failingFeeds;
     private final Failovers failovers;
+    private final BlockListHealth blockLists;
     private final Map<String, QueueSurvey> queues = new ConcurrentHashMap<>();
     private final Set<String> heardFrontEnds = ConcurrentHashMap.newKeySet();
 
@@ -53,24 +56,34 @@ final class Readings {
             NodeAgent agent,
             Quarantines quarantines,
             LongSupplier sessions,
-            Function<String, List<String>> failingFeeds) {
+            Function<String, List<String>> failingFeeds,
+            IncomingChecks incoming) {
         this.node = node;
         this.agent = agent;
         this.quarantines = quarantines;
         this.sessions = sessions;
         this.failingFeeds = failingFeeds;
+        this.blockLists = new BlockListHealth(incoming);
         this.failovers = new Failovers(node, started);
         agent.onImage(failovers);
     }
 
     /// Has a front end answer with its reading.
-    static void offer(String frontEnd, LinkServices services) {
+    static void offer(String frontEnd, LinkServices services, IncomingChecks incoming) {
+        BlockListHealth blockLists = new BlockListHealth(incoming);
         long started = System.currentTimeMillis();
         services.registerVital(
                 Reading.KIND,
                 LinkServices::nodes,
-                Reading.service(() ->
-                        new Reading(frontEnd, started, Trace.COUNTS.read(), AccessLog.LOGINS.read(), 0, 0, List.of())));
+                Reading.service(() -> new Reading(
+                        frontEnd,
+                        started,
+                        Trace.COUNTS.read(),
+                        AccessLog.LOGINS.read(),
+                        0,
+                        0,
+                        List.of(),
+                        blockLists.faults())));
     }
 
     Reading own() {
@@ -97,7 +110,8 @@ final class Readings {
                 AccessLog.LOGINS.read(),
                 sessions.getAsLong(),
                 failovers.count(),
-                servers);
+                servers,
+                blockLists.faults());
     }
 
     private Reading.Quarantine quarantine(MailStore store) {

@@ -37,8 +37,11 @@ public record ClusterSettings(
     private static final String FRONT_ENDS = "front-ends";
 
     /// Those of a new cluster.
-    static final ClusterSettings FIRST =
-            NONE.with(new MailPropertySet(MailProperty.OUTGOING_FROM.word(), Optional.of(FRONT_ENDS)));
+    static final ClusterSettings FIRST = NONE.with(
+                    new MailPropertySet(MailProperty.OUTGOING_FROM.word(), Optional.of(FRONT_ENDS)))
+            .with(new MailPropertySet(MailProperty.SCAN_ON_ENCRYPTED.word(), Optional.of("refuse")))
+            .with(new MailPropertySet(MailProperty.SCAN_ON_TOO_DEEP.word(), Optional.of("refuse")))
+            .with(new MailPropertySet(MailProperty.SCAN_ON_INCOMPLETE.word(), Optional.of("refuse")));
 
     private static final String VALIDATE_EVERY = "validate-every";
     private static final String VENDOR = "vendor";

@@ -63,6 +63,7 @@ public final class FrontEnd implements AutoCloseable {
     private final RouteFeed feed;
     private final Locator locator;
     private final SmtpServer smtp;
+    private final IncomingChecks incoming;
     private final RemoteReception reception;
     private final SpoolSpace spools;
     private final AtomicLong numbers = new AtomicLong();
@@ -115,8 +116,9 @@ public final class FrontEnd implements AutoCloseable {
                 SmtpServer.Surroundings.real(),
                 settings.imap().access().sasl());
         this.spools = new SpoolSpace(settings.spoolFolder(), SpoolSpace.Limits.DEFAULT);
-        smtp.checks(new IncomingChecks(
-                new IncomingClient(locator, routes, links::standing), spools, InstantSource.system()));
+        this.incoming = new IncomingChecks(
+                new IncomingClient(locator, routes, links::standing), spools, InstantSource.system());
+        smtp.checks(incoming);
         this.reception = new RemoteReception(locator, routes, spools, settings.smtpPatience());
         this.imap = new ImapServer(settings.imap());
         this.pop3 = new Pop3Server(settings.imap().rules(), offered::policy);
@@ -326,6 +328,11 @@ public final class FrontEnd implements AutoCloseable {
     /// What it does for nodes; more may be added.
     public LinkServices services() {
         return services;
+    }
+
+    /// Its checks of mail from other servers.
+    public IncomingChecks incoming() {
+        return incoming;
     }
 
     /// Whether it lets no client in now.

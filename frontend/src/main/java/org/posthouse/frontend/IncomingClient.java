@@ -44,6 +44,15 @@ final class IncomingClient implements IncomingChecks.Cluster {
         return newest.get();
     }
 
+    @Override
+    public IncomingPolicy pollPolicy() throws IOException {
+        if (newest.get() == null) {
+            return locator.incomingPolicy(FRESH);
+        }
+        learn(FRESH);
+        return newest.get();
+    }
+
     private void learn(Duration deadline) throws IOException {
         IncomingPolicy told = locator.incomingPolicy(deadline);
         newest.updateAndGet(known -> (known == null || told.version() >= known.version()) ? told : known);

@@ -59,6 +59,16 @@ public record Verdicts(
         return new Verdicts(client, reverse.get(), spf.get(), dkim, arc.get(), dmarc, disposition, override);
     }
 
+    /// Whether a check failed, and neither SPF nor DKIM vouches for the envelope sender's domain.
+    public boolean senderForged() {
+        String domain = DomainNames.ofAddress(client.sender).orElse("");
+        boolean vouched = spf.result() == Result.PASS
+                || dkim.stream()
+                        .anyMatch(each -> each.result() == Result.PASS && DomainNames.isWithin(domain, each.domain()));
+        return !vouched
+                && (spf.result() == Result.FAIL || spf.result() == Result.SOFTFAIL || dmarc.result() == Result.FAIL);
+    }
+
     /// Whether its fate hangs on an answer that DNS does not give now: the sender is to try again.
     public boolean undecided() {
         return dmarc.result() == Result.TEMPERROR && disposition != Disposition.NONE;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 
@@ -38,7 +39,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
         return frontEnds.stream().filter(name -> !listed.contains(name)).toList();
     }
 
-    /// Those of queues, quarantines, news feeds and backups.
+    /// Those of queues, quarantines, news feeds, block lists and backups.
     public List<Trouble> troubles(long now) {
         List<Trouble> all = new ArrayList<>();
         servers().forEach((name, server) -> {
@@ -78,6 +79,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
                             "That server gets no new articles. They wait in their newsgroups.",
                             "'posthouse feed list' says why. The feed is tried again by itself.")));
         });
+        all.addAll(blockListTroubles());
         for (BackupStatus.Problem problem : backup.problems(now)) {
             all.add(new Trouble(
                     problem.id(),
@@ -87,6 +89,26 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
                     sentence(problem.means()),
                     sentence(problem.remedy())));
         }
+        return all;
+    }
+
+    private List<Trouble> blockListTroubles() {
+        SortedMap<String, List<Reading>> affected = new TreeMap<>();
+        for (Reading process : processes) {
+            process.failingBlockLists().keySet().forEach(list -> affected.computeIfAbsent(list, _ -> new ArrayList<>())
+                    .add(process));
+        }
+        List<Trouble> all = new ArrayList<>();
+        affected.forEach((list, where) -> all.add(new Trouble(
+                "block-list:" + list,
+                Trouble.Severity.WARNING,
+                "The block list of " + list + " fails on "
+                        + where.stream().map(Reading::process).collect(Collectors.joining(", ")) + ": "
+                        + where.getFirst().failingBlockLists().get(list),
+                0,
+                "Mail flows, but clients on that list may get through.",
+                "Check the setting block-lists and the list's terms of use. Most lists refuse public resolvers:"
+                        + " set name-servers to one of your own.")));
         return all;
     }
 

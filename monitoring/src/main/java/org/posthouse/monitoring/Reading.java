@@ -2,6 +2,7 @@ package org.posthouse.monitoring;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ import org.posthouse.link.Opening;
 /// @param logins by result
 /// @param failovers virtual servers that it took over unplanned
 /// @param servers that it owns
+/// @param failingBlockLists the cause, by the list's domain
 public record Reading(
         String process,
         long started,
@@ -26,9 +28,15 @@ public record Reading(
         SortedMap<String, Long> logins,
         long sessions,
         long failovers,
-        List<Server> servers) {
+        List<Server> servers,
+        SortedMap<String, String> failingBlockLists) {
     /// The call that answers with one.
     public static final String KIND = "reading";
+
+    public Reading {
+        // An earlier release sends none.
+        failingBlockLists = failingBlockLists == null ? Collections.emptySortedMap() : failingBlockLists;
+    }
 
     /// A virtual server's queue and quarantine, and the news feeds that have been failing for a while.
     public record Server(String name, Queue queue, Quarantine quarantine, List<String> failingFeeds) {

@@ -4,6 +4,7 @@ import java.net.IDN;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.mail.UnicodeCasemap;
 import org.posthouse.scan.Finding;
 
@@ -31,7 +32,7 @@ public record QuarantineFilter(
 
     public QuarantineFilter {
         id = id.strip().toLowerCase(Locale.ROOT);
-        from = from.equals("<>") ? from : canonical(from);
+        from = from.equals("<>") ? from : SenderTags.strip(canonical(from));
         recipient = canonical(recipient);
         subject = subject.strip().replaceAll("\\s+", " ");
         messageId = bare(messageId);
@@ -55,7 +56,9 @@ public record QuarantineFilter(
     }
 
     boolean matches(String sender, Heading heading) {
-        return (from.equals("<>") ? sender.isEmpty() : covers(from, sender) || covers(from, heading.from()))
+        return (from.equals("<>")
+                        ? sender.isEmpty()
+                        : covers(from, SenderTags.strip(sender)) || covers(from, heading.from()))
                 && (messageId.isEmpty() || messageId.equals(bare(heading.messageId())))
                 && (subject.isEmpty() || UnicodeCasemap.key(heading.subject()).contains(UnicodeCasemap.key(subject)));
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.scan.Finding;
@@ -17,6 +18,13 @@ import org.posthouse.scan.Purpose;
 import org.posthouse.scan.ScanReport;
 
 class QuarantineTest extends QuarantineFixture {
+    @Test
+    void aTaggedSenderMatchesItsAddress() {
+        QuarantineFilter filter = new QuarantineFilter("", "a@b.test", "", "", "", "", 0);
+        assertThat(filter.matches("prvs=0123abcdef=a@b.test", Heading.of(Headers.NONE)))
+                .isTrue();
+    }
+
     @Test
     void holdsAndReleasesOnceWheneverTheOwnerIsLost() {
         for (int entries = 0; entries <= 2; entries++) {

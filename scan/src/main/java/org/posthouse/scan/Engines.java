@@ -67,7 +67,7 @@ public final class Engines {
         Engine engine =
                 switch (properties.get("engine")) {
                     case "clamd" -> new Clamd(address(properties.get("address"), 3310));
-                    case "rspamd" -> new Rspamd(address(properties.get("address"), 11333));
+                    case "rspamd" -> new Rspamd(address(properties.get("address"), 11333), purpose(properties));
                     case "icap" -> icap(properties.get("address"));
                     case "command" -> new CommandEngine(properties, machine);
                     case "filter" -> new Filter(properties, machine.scratch());

@@ -42,7 +42,9 @@ final class Judge {
                 }
                 boolean hopeless = gap.worstCase() == WorstCase.TIMEOUT && timeouts >= policy.timeoutsMax();
                 causes.add(new Cause(
-                        action == ScanAction.DEFER && (virusHeld || hopeless) ? ScanAction.QUARANTINE : action,
+                        action == ScanAction.DEFER && (virusHeld || hopeless || gap.persistent())
+                                ? ScanAction.QUARANTINE
+                                : action,
                         opinion.engine() + " " + gap.worstCase().words + (hopeless ? " " + timeouts + " times" : "")
                                 + " (" + gap.detail() + ")"));
             }

@@ -5,16 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.net.SocketException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.posthouse.wire.LogText;
 
 /// Rspamd's normal worker, by `/checkv2`.
-record Rspamd(String address) implements Engine {
+record Rspamd(String address, Purpose purpose) implements Engine {
     private static final int ANSWER_BYTES_MAX = 1 << 20;
     private static final int RECIPIENTS_MAX = 100;
+    private static final Duration HANG_UP_WITHIN = Duration.ofSeconds(2);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Override
@@ -25,7 +29,15 @@ record Rspamd(String address) implements Engine {
             body.copyTo(out::write);
         });
         HttpResponses responses = new HttpResponses(connection);
-        HttpResponses.Head head = responses.head("HTTP");
+        HttpResponses.Head head;
+        try {
+            head = responses.head("HTTP");
+        } catch (EOFException | SocketException e) {
+            if (refusesLength(body, deadline)) {
+                return ScanReport.unscanned(WorstCase.TOO_LARGE, "over max_message in Rspamd's options.inc");
+            }
+            throw e;
+        }
         if (head.status() == 413) {
             return ScanReport.unscanned(WorstCase.TOO_LARGE, head.line());
         }
@@ -39,6 +51,24 @@ record Rspamd(String address) implements Engine {
         }
     }
 
+    /// Over its size limit Rspamd hangs up without an answer, as in a crash. Unlike in a crash, it does so at the
+    /// request's header alone, and answers pings before and after.
+    private boolean refusesLength(Body body, Deadline deadline) throws IOException {
+        var _ = signatures(deadline);
+        try (Deadline probe = new Deadline(HANG_UP_WITHIN)) {
+            deadline.closes(probe::close);
+            EngineConnection connection = new EngineConnection(address, probe);
+            connection.send(out -> out.write(request(body, Origin.UNKNOWN).getBytes(UTF_8)));
+            if (connection.in.read() >= 0 || probe.passed()) {
+                return false;
+            }
+        } catch (IOException _) {
+            return false; // It waited for the message, or died.
+        }
+        var _ = signatures(deadline);
+        return true;
+    }
+
     private static String request(Body body, Origin origin) {
         return "POST /checkv2 HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n"
                 + (origin.equals(Origin.UNKNOWN)
@@ -48,21 +78,25 @@ record Rspamd(String address) implements Engine {
                         .limit(RECIPIENTS_MAX)
                         .map(to -> field("Rcpt", to))
                         .collect(Collectors.joining())
-                + field("IP", origin.client()) + field("Helo", origin.helo()) + field("User", origin.user()) + "\r\n";
+                + field("IP", origin.client()) + field("Hostname", origin.hostName()) + field("Helo", origin.helo())
+                + field("User", origin.user()) + "\r\n";
     }
 
     private static String field(String name, String value) {
         return value.isEmpty() ? "" : name + ": " + LogText.escaped(value) + "\r\n";
     }
 
-    private static ScanReport report(JsonNode answer) {
+    private ScanReport report(JsonNode answer) {
         String action = answer.path("action").asText();
         String score = "score " + Math.round(answer.path("score").asDouble() * 10) / 10.0;
+        // Rspamd skips what its settings exempt (want_spam). That settles spam, but says nothing about viruses.
+        boolean unscanned =
+                purpose == Purpose.VIRUS && answer.path("is_skipped").asBoolean();
         ScanReport report =
                 switch (action) {
                     // "greylist" is a range of scores. Where Rspamd does greylist, it says "soft reject".
                     case "no action", "greylist" ->
-                        answer.path("is_skipped").asBoolean()
+                        unscanned
                                 ? ScanReport.unscanned(WorstCase.INCOMPLETE, "it skipped the message")
                                 : ScanReport.CLEAN;
                     case "add header", "rewrite subject", "quarantine" -> ScanReport.found(Finding.Kind.SUSPECT, score);
@@ -88,7 +122,11 @@ record Rspamd(String address) implements Engine {
     private static ScanReport antivirus(String symbol, String detail) {
         return switch (symbol.substring(symbol.lastIndexOf("_VIRUS"))) {
             case "_VIRUS" -> Clamd.named(detail);
-            case "_VIRUS_FAIL" -> ScanReport.unscanned(WorstCase.INCOMPLETE, symbol + ": " + detail);
+            // Only a limit is the message's fault. Otherwise the scanner behind Rspamd is down, and a retry may help.
+            case "_VIRUS_FAIL" ->
+                detail.contains("Heuristics.Limits.Exceeded")
+                        ? Clamd.named(detail)
+                        : ScanReport.unscanned(WorstCase.NO_ENGINE, symbol + ": " + detail);
             case "_VIRUS_ENCRYPTED" -> ScanReport.unscanned(WorstCase.ENCRYPTED, detail);
             default -> ScanReport.CLEAN;
         };

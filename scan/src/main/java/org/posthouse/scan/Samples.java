@@ -78,7 +78,7 @@ public final class Samples {
     }
 
     /// An archive whose file is marked as encrypted.
-    static byte[] encryptedZip() {
+    public static byte[] encryptedZip() {
         byte[] zip = zip("secret.txt", "Only the flag says that this is encrypted.".getBytes(US_ASCII));
         zip[6] |= 1; // APPNOTE section 4.4.4, in the local header and in the directory
         zip[new String(zip, ISO_8859_1).lastIndexOf("PK\1\2") + 8] |= 1;

@@ -13,7 +13,12 @@ public record ScanReport(List<Finding> findings, List<Gap> gaps) {
     /// Something that was not scanned.
     ///
     /// @param detail for operators: it may name an engine's address
-    public record Gap(WorstCase worstCase, String detail) {
+    /// @param persistent whether a healthy engine keeps failing on this message, so that a retry will not help
+    public record Gap(WorstCase worstCase, String detail, boolean persistent) {
+        public Gap(WorstCase worstCase, String detail) {
+            this(worstCase, detail, false);
+        }
+
         public Gap {
             detail = printable(detail);
         }

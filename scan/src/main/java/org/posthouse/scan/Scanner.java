@@ -47,7 +47,8 @@ public final class Scanner {
                     .map(engine -> new Timeout(engine, engine.outages()))
                     .toList();
             List<Opinion> remembered = kept.find(hash);
-            Round round = new Round(engines, policy, deadline, engine -> engine.scan(lent.body(), origin, deadline));
+            Round round =
+                    new Round(engines, policy, deadline, engine -> engine.scan(lent.body(), hash, origin, deadline));
             remembered.forEach(round::reuse);
             if (timeouts.size() >= policy.timeoutsMax()) {
                 timeouts.forEach(timeout -> round.reuse(

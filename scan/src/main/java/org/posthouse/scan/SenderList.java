@@ -3,6 +3,7 @@ package org.posthouse.scan;
 import java.net.IDN;
 import java.util.HashSet;
 import java.util.Set;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.mail.UnicodeCasemap;
 
 /// Addresses, and domains with their subdomains.
@@ -18,7 +19,7 @@ final class SenderList {
                 throw new IllegalArgumentException(
                         "blocked-senders cannot have '" + entry + "': write addresses and domains, with commas");
             }
-            entries.add(normal(bare));
+            entries.add(normal(SenderTags.strip(bare)));
         }
     }
 
@@ -26,7 +27,7 @@ final class SenderList {
         if (entries.isEmpty()) {
             return false;
         }
-        String normal = normal(address);
+        String normal = normal(SenderTags.strip(address));
         String domain = "." + normal.substring(normal.lastIndexOf('@') + 1);
         for (int dot = domain.indexOf('.', domain.length() - DOMAIN_CHARS_MAX);
                 dot >= 0;

@@ -48,6 +48,7 @@ public final class WatchedEngine {
     private final Settings settings;
     private final Semaphore slots;
     private final AtomicInteger outages = new AtomicInteger();
+    private final RepeatedErrors errors = new RepeatedErrors();
     private volatile Status status = OFFLINE;
     private volatile Watch watch;
     private volatile boolean trialDue;
@@ -156,7 +157,7 @@ public final class WatchedEngine {
                 && !(earlier.report().answered() && earlier.signatures().equals(doubtfulVersion));
     }
 
-    Opinion scan(Body body, Origin origin, Deadline whole) {
+    Opinion scan(Body body, String hash, Origin origin, Deadline whole) {
         if (body.length() > settings.messageBytesMax()) {
             return opinion(ScanReport.unscanned(WorstCase.TOO_LARGE, "over " + settings.messageBytesMax() + " bytes"));
         }
@@ -172,7 +173,7 @@ public final class WatchedEngine {
         try (Deadline deadline = new Deadline(settings.timeout())) {
             whole.closes(deadline::close);
             report = status.state() == State.UP
-                    ? ask(body, origin, deadline)
+                    ? errors.note(hash, ask(body, origin, deadline))
                     : ScanReport.unscanned(WorstCase.NO_ENGINE, status.reason());
             if (report.has(Finding.Kind.VIRUS) && !trusted(before.signatures(), deadline)) {
                 report = ScanReport.unscanned(WorstCase.NO_ENGINE, status.reason());
@@ -279,6 +280,7 @@ public final class WatchedEngine {
                 }
                 if (found.state() != State.UP) {
                     outages.incrementAndGet();
+                    errors.outage();
                 }
                 Status before = status;
                 if (before.state() == State.UP && found.state() == State.HELD_BACK) {
@@ -314,6 +316,10 @@ public final class WatchedEngine {
             trialDue = false;
             Status tried = Trial.run(settings.purpose(), signatures, WatchedEngine.this::probe);
             triedNanos = System.nanoTime();
+            // A filter passes without a test, which shows nothing about its health.
+            if (tried.state() == State.UP && settings.purpose() != Purpose.FILTER) {
+                errors.trialPassed();
+            }
             return tried;
         }
     }

@@ -36,7 +36,8 @@ class AnswersTest {
             500 | {"action":"no action"}                                    | NO_ENGINE
             413 | {}                                                        | TOO_LARGE
             200 | {"action":"no action","is_skipped":true}                  | INCOMPLETE
-            200 | {"action":"no action","symbols":{"CLAM_VIRUS_FAIL":{}}}   | INCOMPLETE
+            200 | {"action":"no action","symbols":{"CLAM_VIRUS_FAIL":{}}}   | NO_ENGINE
+            200 | {"action":"greylist","symbols":{"_VIRUS_FAIL":{"options":["Heuristics.Limits.Exceeded"]}}} |INCOMPLETE
             200 | {"action":"no action","symbols":{"CLAM_VIRUS":{}}}        | VIRUS
             200 | {"action":"soft reject"}                                  | SOFT_REJECT
             200 | {"action":"reject","is_skipped":true}                     | SPAM
@@ -48,7 +49,7 @@ class AnswersTest {
             request = FakeServer.until("hello", in);
             return "HTTP/1.1 " + status + " x\r\n\r\n" + json;
         })) {
-            assertThat(outcome(new Rspamd(server.address()))).isEqualTo(expected);
+            assertThat(outcome(new Rspamd(server.address(), Purpose.VIRUS))).isEqualTo(expected);
             assertThat(request.lines()).contains("From: <a@b.example>", "IP: 127.0.0.2", "Helo: x\\x{a}User: root");
         }
     }
@@ -94,6 +95,19 @@ class AnswersTest {
     }
 
     @Test
+    void anRspamdThatCrashesOnAMessageHasNotRefusedItsSize() throws IOException {
+        try (FakeServer server = new FakeServer(in -> {
+            if (FakeServer.until("\r\n\r\n", in).startsWith("GET /ping")) {
+                return "HTTP/1.1 200 OK\r\n\r\n";
+            }
+            request = FakeServer.until("hello", in);
+            return "";
+        })) {
+            assertThat(outcome(new Rspamd(server.address(), Purpose.SPAM))).isEqualTo("NO_ENGINE");
+        }
+    }
+
+    @Test
     void aCommandThatHangsIsKilledWithItsChildren(@TempDir Path folder) throws IOException {
         Path pid = Files.createFile(folder.resolve("pid"));
         var outcome =
@@ -122,7 +136,7 @@ class AnswersTest {
     private String outcome(Engine engine) {
         try {
             return Rig.summary(engine.scan(
-                    HELLO, new Origin("a@b.example", List.of(), "127.0.0.2", "x\nUser: root", ""), deadline));
+                    HELLO, new Origin("a@b.example", List.of(), "127.0.0.2", "", "x\nUser: root", ""), deadline));
         } catch (IOException e) {
             return e instanceof ProtocolException ? "NONSENSE" : "NO_ENGINE";
         }

@@ -54,6 +54,7 @@ class FilterTest {
             blocked-words=secret          | ~The secretary                                                 | CLEAN
             blocked-senders=@Bücher.test. | From: a@mail.XN--BCHER-KVA.test~~                              | SENDER
             blocked-senders=A <a@b.test>  | From: c@b.test~From: "A"@b.test~~                              | SENDER
+            blocked-senders=a@b.test      | From: prvs=0123abcdef=a@b.test~~                               | SENDER
             blocked-senders=b.test        | From: a@ab.test~~                                              | CLEAN
             blocked-types=*.JS            | Content-Type: a/b; name="x.js. "~~                             | FILE
             blocked-types=js              | Content-Type: a/b; name=x.txt; name*0*=utf-8''x.%6a; name*1=s~~| FILE

@@ -59,7 +59,7 @@ class RealEnginesTest {
         try (ScanDaemon rspamd = ScanDaemon.rspamd()) {
             rig.up(rspamd.properties());
             assertThat(rig.scan(Samples.gtube()).reason()).isEqualTo("e1 found spam: score 15.0");
-            Origin bounce = new Origin("", List.of("jörg@example.org"), "127.0.0.1", "far.example", "");
+            Origin bounce = new Origin("", List.of("jörg@example.org"), "127.0.0.1", "", "far.example", "");
             assertThat(rig.scanner
                             .scan(Body.of(Rig.GOOD), "", bounce, rig.engines, Policy.STANDARD)
                             .reason())

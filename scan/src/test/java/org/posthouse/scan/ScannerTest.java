@@ -82,6 +82,31 @@ class ScannerTest {
                 .containsExactlyElementsOf(fakes.subList(0, asked));
     }
 
+    @ParameterizedTest
+    @CsvSource({"NO_ENGINE", "NONSENSE"})
+    void aMessageOnWhichAHealthyEngineKeepsFailingIsQuarantined(WorstCase error) throws IOException {
+        Fake fake = new Fake();
+        fake.answer = CompletableFuture.completedFuture(ScanReport.unscanned(error, "exit status 2"));
+        List<ScanAction> actions = new ArrayList<>();
+        for (int attempt = 0; attempt < 6; attempt++) {
+            fake.down = attempt == 2; // An outage starts the count anew.
+            Rig.await(fake.watched, fake.down ? WatchedEngine.State.DOWN : WatchedEngine.State.UP);
+            actions.add(rig.scan(Rig.GOOD).under(Policy.STANDARD).action());
+        }
+        assertThat(actions).hasToString("[DEFER, DEFER, DEFER, DEFER, DEFER, QUARANTINE]");
+        fake.answer = CompletableFuture.completedFuture(ScanReport.CLEAN);
+        assertThat(rig.scan(Rig.GOOD).clean()).isTrue();
+    }
+
+    @Test
+    void errorsBetweenTwoTrialsCountOnce() {
+        RepeatedErrors errors = new RepeatedErrors();
+        ScanReport error = ScanReport.unscanned(WorstCase.NO_ENGINE, "connection refused");
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThat(errors.note("hash", error)).isEqualTo(error);
+        }
+    }
+
     @Test
     void balancedWeighsLoadAndAgeWhereBestTakesTheFreshest() {
         long day = Duration.ofDays(1).toMillis();

@@ -2,6 +2,7 @@ package org.posthouse.smtp;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.posthouse.mail.Headers;
@@ -12,8 +13,8 @@ import org.posthouse.scan.Body;
 /// @param end where they end; 0 if the message does not begin with them
 record Arrival(String helo, String client, int end) {
     private static final int BYTES_MAX = 8 << 10;
-    private static final Pattern RECEIVED =
-            Pattern.compile("from (.{0,1000}) \\(\\[(?:IPv6:)?([\\p{XDigit}:.]+)]\\)\tby \\S+ \\(Posthouse\\)");
+    private static final Pattern RECEIVED = Pattern.compile(
+            "(?:from (.{0,1000}) \\(\\[(?:IPv6:)?([\\p{XDigit}:.]+)]\\)\t|from .{0,1000}\t)?by \\S+ \\(Posthouse\\)");
 
     static Arrival of(Body message) throws IOException {
         ByteArrayOutputStream top = new ByteArrayOutputStream();
@@ -26,7 +27,10 @@ record Arrival(String helo, String client, int end) {
                 if (!ours.lookingAt()) {
                     break;
                 }
-                return new Arrival(ours.group(1), ours.group(2), onlyTrace ? fields.end(field) : 0);
+                return new Arrival(
+                        Objects.toString(ours.group(1), ""),
+                        Objects.toString(ours.group(2), ""),
+                        onlyTrace ? fields.end(field) : 0);
             }
             onlyTrace &= fields.named(field, "Return-Path") || fields.named(field, "Authentication-Results");
         }

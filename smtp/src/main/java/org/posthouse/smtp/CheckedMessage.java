@@ -110,13 +110,14 @@ final class CheckedMessage extends SinkFilter {
         return next.finish(sha256);
     }
 
-    private static Attributes attributes(Verdicts verdicts) {
+    private Attributes attributes(Verdicts verdicts) {
         Dmarc dmarc = verdicts.dmarc();
         Attributes all = Attributes.NONE;
         all = dmarc.record().isPresent()
                 ? all.with(Attributes.DMARC_POLICY, dmarc.policy().word())
                 : all;
         all = dmarc.dkimAligned() ? all.with(Attributes.DKIM_ALIGNED) : all;
+        all = screening.senderForged(verdicts) ? all.with(Attributes.FORGED) : all;
         return verdicts.disposition() == Disposition.QUARANTINE ? all.with(Attributes.JUNK) : all;
     }
 

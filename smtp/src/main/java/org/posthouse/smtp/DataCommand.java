@@ -54,7 +54,11 @@ final class DataCommand {
         SmtpServer.Surroundings surroundings = session.server().surroundings();
         if (session.user() != null) {
             transaction.attribute(Attributes.NONE.with(Attributes.ACCOUNT, session.user()));
+            // Received may leave a user's address out.
+            transaction.attribute(
+                    ScanOrigin.client(session.conversation().remote().getAddress(), session.helloName()));
         }
+        transaction.attribute(ScanOrigin.recipients(transaction.recipients()));
         return new Envelope(
                         surroundings.ids().get(),
                         transaction.sender(),

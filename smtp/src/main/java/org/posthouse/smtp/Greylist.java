@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.SequencedMap;
 import java.util.UUID;
+import org.posthouse.mail.SenderTags;
 
 /// Who has been put off, and who has come back (RFC 6647 section 5), in memory. Each node has one, and all are told
 /// of every try, so none has to last.
@@ -27,7 +28,8 @@ final class Greylist {
     /// @param seconds after which it may come back; 0 to let it pass
     record Attempt(UUID origin, UUID triplet, int seconds) {
         static Attempt of(String origin, String sender, String recipient, int seconds) {
-            return new Attempt(hash(origin), hash(origin + "\n" + sender + "\n" + recipient), seconds);
+            return new Attempt(
+                    hash(origin), hash(origin + "\n" + SenderTags.strip(sender) + "\n" + recipient), seconds);
         }
 
         private static UUID hash(String text) {

@@ -28,6 +28,11 @@ public final class IncomingChecks {
         /// @throws IOException if it has not been learned yet
         IncomingPolicy policy() throws IOException;
 
+        /// The same for background work, which must not make sessions skip a refresh of their own.
+        default IncomingPolicy pollPolicy() throws IOException {
+            return policy();
+        }
+
         /// The links that stand to nodes.
         List<Link> nodes();
 
@@ -63,9 +68,13 @@ public final class IncomingChecks {
     }
 
     Screening begin(Verdicts.Client client, String hostName) throws IOException {
-        IncomingPolicy policy = cluster.policy();
+        return new Screening(this, use(cluster.policy()), client, hostName);
+    }
+
+    /// Has [#dns] ask a policy's name servers from now on.
+    IncomingPolicy use(IncomingPolicy policy) {
         nameServers = policy.value(MailProperty.NAME_SERVERS);
-        return new Screening(this, policy, client, hostName);
+        return policy;
     }
 
     /// Counts a message, and says how many the client has begun in this minute.

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
 import org.posthouse.cluster.MailProperty;
+import org.posthouse.cluster.Scanning;
 import org.posthouse.dns.OwnNetwork;
 import org.posthouse.mailauth.DomainNames;
 
@@ -20,6 +21,7 @@ public record IncomingPolicy(Map<String, String> entries) {
     public static final IncomingPolicy NONE = new IncomingPolicy(Map.of()).with(MailProperty.NAME_SERVERS, "none");
 
     private static final String VERSION = "version";
+    private static final String SCANNING = "scanning";
     private static final String DOMAIN = "domain:";
     private static final String PARTNER = "partner:";
 
@@ -27,6 +29,9 @@ public record IncomingPolicy(Map<String, String> entries) {
     public static IncomingPolicy of(ClusterImage image) {
         Map<String, String> entries = new HashMap<>(image.settings().mail());
         entries.put(VERSION, Long.toString(image.version()));
+        if (Scanning.isUsed(image)) {
+            entries.put(SCANNING, "");
+        }
         image.directory().domains().keySet().forEach(domain -> DomainNames.ascii(domain)
                 .ifPresent(name -> entries.put(DOMAIN + name, "")));
         for (Connector connector : image.mailFlow().connectors().values()) {
@@ -76,6 +81,11 @@ public record IncomingPolicy(Map<String, String> entries) {
     /// 0 if it is off.
     int number(MailProperty property) {
         return value(property).equals("off") ? 0 : Integer.parseInt(value(property));
+    }
+
+    /// Whether any virtual server has a scan engine.
+    boolean scans() {
+        return entries.containsKey(SCANNING);
     }
 
     boolean asksDns() {

@@ -103,7 +103,7 @@ final class ScannedDelivery implements Delivery {
             // Through the queue again, for what follows its entry (HourlyLimit).
             return head.onward().isEmpty() ? StoreDelivery.accepted(head) : deliver(head, likeness, message());
         }
-        Origin origin = origin(head);
+        Origin origin = ScanOrigin.of(head, message());
         Verdict verdict = scanner.scan(message(), origin);
         if (!store.enter().equals(epoch)) {
             return new Outcome.Retry("the owner changed during the scan");
@@ -132,19 +132,6 @@ final class ScannedDelivery implements Delivery {
                         .allMatch(target -> store.mailbox(target.user(), target.mailbox())
                                 .filter(mailbox -> store.deliveries().reached(mailbox.id(), head.deliveryId()))
                                 .isPresent());
-    }
-
-    private Origin origin(DeliveryHead head) throws IOException {
-        Arrival arrival = Arrival.of(message());
-        return new Origin(
-                head.sender(),
-                head.recipients().stream()
-                        .map(Action.Onward::address)
-                        .distinct()
-                        .toList(),
-                arrival.client(),
-                arrival.helo(),
-                account(head));
     }
 
     private static String account(DeliveryHead head) {
@@ -198,6 +185,12 @@ final class ScannedDelivery implements Delivery {
         boolean breaksSignature =
                 treatment.action() == SUBJECT || !treatment.removed().isEmpty();
         Attributes left = breaksSignature ? attributes.without(Attributes.DKIM_ALIGNED) : attributes;
+        // Strangers' spam and viruses mostly have forged senders.
+        if (!attributes.has(Attributes.ACCOUNT)
+                && treatment.outcome().isPresent()
+                && (Treatment.isSpam(treatment.kind()) || treatment.kind().equals("virus"))) {
+            left = left.with(Attributes.FORGED);
+        }
         return treatment.action() == JUNK ? left.with(Attributes.JUNK) : left;
     }
 

@@ -1,6 +1,7 @@
 package org.posthouse.smtp;
 
 import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -8,10 +9,12 @@ import java.util.regex.Pattern;
 import org.posthouse.cluster.MailProperty;
 import org.posthouse.dns.OwnNetwork;
 import org.posthouse.mailauth.AggregateReport;
+import org.posthouse.mailauth.BlockLists;
 import org.posthouse.mailauth.Disposition;
 import org.posthouse.mailauth.DomainNames;
 import org.posthouse.mailauth.MessageHashes;
 import org.posthouse.mailauth.Result;
+import org.posthouse.mailauth.ReverseDns;
 import org.posthouse.mailauth.Spf;
 import org.posthouse.mailauth.TimedCheck;
 import org.posthouse.mailauth.Verdicts;
@@ -33,6 +36,7 @@ final class Screening {
     private final boolean stranger;
     private Optional<String> listedAt = Optional.empty();
     private Optional<String> greylistedAs = Optional.empty();
+    private Optional<ReverseDns> reverseDns = Optional.empty();
 
     Screening(IncomingChecks checks, IncomingPolicy policy, Verdicts.Client client, String hostName) {
         this.checks = checks;
@@ -85,8 +89,7 @@ final class Screening {
             return Optional.empty();
         }
         if (listedAt.isPresent()) {
-            // The first labels of a zone may be a subscriber's key.
-            String operator = listedAt.get().replaceFirst(".*\\.([^.]+\\.[^.]+)$", "$1");
+            String operator = BlockLists.operator(listedAt.get());
             return refuse(554, "5.7.1", client.literal() + " is on the block list of " + operator);
         }
         if (greylistedAs.isPresent()) {
@@ -101,7 +104,12 @@ final class Screening {
 
     /// At DATA: what the message goes through before it gets to its sink.
     MessageSink before(MessageSink sink, Envelope envelope) {
-        ForgedResults filtered = new ForgedResults(sink, this::isOurs);
+        Optional<GatewayHeader> header =
+                gateway ? Optional.of(new GatewayHeader(policy.list(MailProperty.TRUSTED_GATEWAYS))) : Optional.empty();
+        MessageSink noted = gateway || policy.scans()
+                ? new OriginFilter(sink, client.address(), header, this::confirmedName)
+                : sink;
+        ForgedResults filtered = new ForgedResults(noted, this::isOurs);
         return policy.asksDns()
                         && (stranger
                                 || (gateway
@@ -109,6 +117,18 @@ final class Screening {
                                                 .equals("off")))
                 ? new CheckedMessage(filtered, checks, this, envelope)
                 : filtered;
+    }
+
+    /// For spam filters, which penalize a client on the Internet that has none.
+    private String confirmedName(InetAddress address) {
+        if (!policy.scans() || !(policy.checks(address) || OwnNetwork.isPublic(address))) {
+            return "";
+        }
+        return reverseDns
+                .filter(_ -> address.equals(client.address()))
+                .orElseGet(() -> TimedCheck.start(() -> ReverseDns.check(checks.dns, address))
+                        .get())
+                .name();
     }
 
     /// Other front ends have other names, beside this one or in our domains. So may a gateway of our own.
@@ -125,12 +145,14 @@ final class Screening {
         Disposition most = gateway
                 ? Disposition.NONE
                 : Disposition.of(policy.value(MailProperty.DMARC_ACTION_MAX)).orElseThrow();
-        return Verdicts.check(
+        Verdicts verdicts = Verdicts.check(
                 checks.dns,
                 client,
                 message,
                 new Verdicts.LocalPolicy(most, policy.list(MailProperty.TRUSTED_SEALERS)),
                 checks.clock.instant());
+        reverseDns = Optional.of(verdicts.reverseDns());
+        return verdicts;
     }
 
     /// At the final dot (RFC 7372 section 3).
@@ -159,6 +181,11 @@ final class Screening {
                     .ifPresent(record ->
                             checks.cluster.count(virtualServer, record.domain(), AggregateReport.Row.key(verdicts)));
         }
+    }
+
+    /// A gateway's address fails everybody's SPF, which proves nothing.
+    boolean senderForged(Verdicts verdicts) {
+        return !gateway && verdicts.senderForged();
     }
 
     String hostName() {

@@ -24,6 +24,7 @@ import org.posthouse.mailauth.DkimSigner;
 import org.posthouse.mailauth.Verdicts;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.testkit.ScriptedNames;
+import org.posthouse.testkit.Wait;
 
 /// What another server hears, and what is stored of its message.
 class IncomingChecksTest {
@@ -178,6 +179,83 @@ class IncomingChecksTest {
         send("X-Padding: x\r\n".repeat(20_000) + FROM).expect("552 5.3.4 header too big");
         send(FROM + "\r\ntext".repeat(100_000)).expect("452 4.3.1");
         assertThat(reception.messages).isEmpty();
+    }
+
+    @Test
+    void aResolverThatDoesNotRecurseFailsNoCheck() throws IOException {
+        dmarc("reject");
+        names.lame();
+        DkimKey key = DkimKey.makeEd25519("far.example", "s1");
+        DkimSigner signer = new DkimSigner(_ -> List.of(key));
+        signer.write((FROM + "\r\n").getBytes(UTF_8));
+        String signed = signer.signature(0) + FROM;
+        send(signed).expect("451 4.7.26");
+        names.without("_dmarc.far.example", "TXT");
+        send(signed).expect("250");
+        assertThat(stored()).contains("iprev=temperror", "spf=temperror", "dkim=temperror", "dmarc=temperror");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10.0.0.1, all, false", "127.0.0.1, all, true", "127.0.0.1, off, true"})
+    void onlyAGatewayIsBelieved(String gateways, String checks, boolean believed) throws IOException {
+        policy.putAll(Map.of("trusted-gateways", gateways, "incoming-checks", checks));
+        send("Received: from a ([192.0.2.1]) by gw\r\n" + FROM + "X-Spam-Flag: YES")
+                .expect("250");
+        assertThat(reception.attributes.has(Attributes.JUNK)).isEqualTo(believed);
+        assertThat(reception.attributes.all().containsValue("192.0.2.1")).isEqualTo(believed);
+    }
+
+    @Test
+    void aFailingBlockListIsReportedUntilItWorks() {
+        policy.put("block-lists", "good.example,key.refusing.example,all.example,dead.example,typo.example");
+        names.failing("2.0.0.127.dead.example", 5)
+                .with(
+                        "2.0.0.127.good.example A 127.0.0.2",
+                        "2.0.0.127.key.refusing.example A 127.255.255.254",
+                        "2.0.0.127.all.example A 127.0.0.2",
+                        "1.0.0.127.all.example A 127.0.0.2");
+        BlockListHealth health = new BlockListHealth(server.checks());
+        Wait.until("the first test", () -> !health.faults().isEmpty());
+        assertThat(health.faults())
+                .containsOnlyKeys("refusing.example", "all.example", "dead.example", "typo.example")
+                .containsEntry("refusing.example", "it refuses this resolver (answer 127.255.255.254)");
+        names.without("1.0.0.127.all.example", "A");
+        now = now.plusSeconds(60);
+        Wait.until("one works again", () -> health.faults().size() == 3);
+        policy.put("block-lists", "good.example");
+        Wait.until("the others are removed", () -> health.faults().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-all, other.example, '', true",
+        "~all, other.example, '', true",
+        "?all, other.example, '', false",
+        "-all, far.example, '', false",
+        "-all, other.example, 127.0.0.1, false"
+    })
+    void aForgedSenderIsMarked(String spf, String signedBy, String gateways, boolean forged) throws IOException {
+        policy.put("trusted-gateways", gateways);
+        DkimKey key = DkimKey.makeEd25519(signedBy, "s1");
+        names.text("far.example", "v=spf1 " + spf).text(key.toString(), key.published());
+        DkimSigner signer = new DkimSigner(_ -> List.of(key));
+        signer.write((FROM + "\r\n").getBytes(UTF_8));
+        send(signer.signature(0) + FROM).expect("250");
+        assertThat(reception.attributes.has(Attributes.FORGED)).isEqualTo(forged);
+    }
+
+    @Test
+    void aRetryWithAnotherSenderTagPassesTheGreylist() throws IOException {
+        policy.put("greylisting", "60");
+        mail("prvs=0123abcdef=eve@far.example")
+                .expect("250")
+                .say("RCPT TO:<ann@example.org>")
+                .expect("451");
+        now = now.plusSeconds(60);
+        mail("prvs=0124fedcba=eve@far.example")
+                .expect("250")
+                .say("RCPT TO:<ann@example.org>")
+                .expect("250");
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.Attributes;
+import org.posthouse.session.Login;
+import org.posthouse.testkit.RefusedException;
 
 /// A reception for `example.org` that keeps what it gets. Users: ann and bob on vs1, cid on vs2, `team` leads to ann
 /// and bob, `full` is over quota, `later` cannot be answered for.
@@ -97,6 +99,7 @@ final class RecordingReception implements Reception {
             throw new RefusedException(atData);
         }
         begun.incrementAndGet();
+        attributes = Attributes.NONE;
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         return new MessageSink() {
             @Override
@@ -106,7 +109,7 @@ final class RecordingReception implements Reception {
 
             @Override
             public void attribute(Attributes more) {
-                attributes = more;
+                attributes = attributes.with(more);
             }
 
             @Override

@@ -240,7 +240,7 @@ class ScannedDeliveryTest {
         assertThat(mail(ANN, "INBOX")).containsExactly(TRACE + large);
         assertThat(quarantine.incidents().map(Incident::id)).containsExactlyInAnyOrder("1", "TOO_LARGE");
         assertThat(origins)
-                .contains(new Origin("eve@far.example", List.of(ANN, BOB), "2001:db8::1", "far.example", ""));
+                .contains(new Origin("eve@far.example", List.of(ANN, BOB), "2001:db8::1", "", "far.example", ""));
         assertThat(ServerScanner.hash(Body.of((TRACE + large).getBytes(UTF_8))))
                 .isEqualTo(Body.of(large.getBytes(UTF_8)).hash());
         assertThat(Stream.of(WorstCase.values()).map(ScanPolicies::word)).hasSameElementsAs(ScanRule.WORST_CASES);
@@ -266,6 +266,15 @@ class ScannedDeliveryTest {
         assertThat(mail("cid@example.org", "INBOX")).containsExactly(marked);
         assertThat(mail("dan@other.org", "INBOX")).isEmpty();
         assertThat(held()).containsExactly("1 dan@other.org");
+    }
+
+    @Test
+    void theSenderOfMarkedSpamOrVirusesCountsAsForged() {
+        rule("header", "incoming", "@a.example");
+        List.of("!SPAM", "!VIRUS", "!WORD").forEach(find -> send(find, saying(find), "x@a.example"));
+        assertThat(store.deliveries().queued(0, 9))
+                .extracting(queued -> queued.attributes().has(Attributes.FORGED))
+                .containsExactly(true, true, false);
     }
 
     @Test

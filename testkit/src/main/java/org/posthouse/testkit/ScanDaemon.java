@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A real content scanner on loopback: clamd, Rspamd or c-icap. None downloads anything or asks DNS. Needs root.
+/// A real content scanner on loopback: clamd, Rspamd or c-icap. None contacts another machine. Needs root.
 public final class ScanDaemon implements AutoCloseable {
     /// The name under which clamd and c-icap report the EICAR test file.
     public static final String EICAR = "Test.Eicar";
@@ -74,7 +74,40 @@ public final class ScanDaemon implements AutoCloseable {
                 """);
     }
 
-    private static ScanDaemon rspamd(String settings) throws IOException {
+    /// Has the modules, rules and scores of its package, without remote maps, fuzzy servers and updates. It takes
+    /// messages up to 1 MB, exempts mail to `abuse@`, checks loopback clients too, and logs each result.
+    ///
+    /// @param resolver on 127.0.0.1
+    public static ScanDaemon packagedRspamd(ScriptedNames resolver) throws IOException {
+        ScanDaemon rspamd = newRspamd();
+        rspamd.host.shell("""
+        cp -rL /etc/rspamd conf; touch empty; mkdir db/local.d
+        rm conf/modules.d/fuzzy_check.conf conf/modules.d/rspamd_update.conf
+        sed -i -E 's#"[^"]*https?://[^"]*"#"'$PWD/empty'"#' conf/modules.d/*.conf
+        echo 'abuse { rcpt = "/^abuse@/"; want_spam = yes; }' >db/local.d/settings.conf
+        """);
+        return rspamd.startWith("rspamd.conf", """
+        .include "$CONFDIR/common.conf"
+        options {
+          filters = "chartable,dkim,regexp"; explicit_modules = ["settings"]; max_message = 1M;
+          url_tld = "FOLDER/tld"; tempdir = "FOLDER/tmp"; hs_cache_dir = "FOLDER/db";
+          disable_hyperscan = true; disable_monitoring = true;
+          check_local = true; dns { nameserver = ["127.0.0.1:%d"]; timeout = 10s; }
+        }
+        logging {
+          type = "console"; level = "notice";
+          log_format = "result of <$mid>: score $scores ip $ip rcpt <$smtp_rcpts> [$symbols_scores]";
+        }
+        worker "normal" { bind_socket = "127.0.0.1:PORT"; count = 1; task_timeout = 60s; }
+        """.formatted(resolver.address().getPort()));
+    }
+
+    /// What it has printed.
+    public String log() throws IOException {
+        return host.read(Path.of(command[0]).getFileName() + ".out");
+    }
+
+    private static ScanDaemon newRspamd() throws IOException {
         ScanDaemon rspamd = new ScanDaemon(
                 "rspamd",
                 "/usr/bin/rspamd",
@@ -85,11 +118,16 @@ public final class ScanDaemon implements AutoCloseable {
                 "_rspamd",
                 "-c",
                 "rspamd.conf",
+                "--var=CONFDIR=conf",
                 "--var=DBDIR=db",
                 "--var=RUNDIR=db",
                 "--var=LOCAL_CONFDIR=db");
         rspamd.host.write("tld", "com\norg\nexample\ninvalid\n");
-        return rspamd.startWith("rspamd.conf", """
+        return rspamd;
+    }
+
+    private static ScanDaemon rspamd(String settings) throws IOException {
+        return newRspamd().startWith("rspamd.conf", """
                 options {
                   filters = "regexp"; url_tld = "FOLDER/tld"; tempdir = "FOLDER/tmp"; hs_cache_dir = "FOLDER/db";
                   disable_hyperscan = true; disable_monitoring = true;
