@@ -76,6 +76,7 @@
     <xz.version>1.10</xz.version>
     <commons-codec.version>1.19.0</commons-codec.version>
     <java-libpst.version>0.9.3</java-libpst.version>
+    <rtf-to-html.version>2.0.2</rtf-to-html.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <commons-io.version>2.20.0</commons-io.version>
     <dnsjava.version>3.6.5</dnsjava.version>
@@ -180,6 +181,7 @@
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
       <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
       <dependency><groupId>com.pff</groupId><artifactId>java-libpst</artifactId><version>${java-libpst.version}</version></dependency>
+      <dependency><groupId>com.github.bbottema</groupId><artifactId>rtf-to-html</artifactId><version>${rtf-to-html.version}</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>${aircompressor.version}</version></dependency>
       <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>

@@ -9,6 +9,7 @@ import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.FileImport;
 import org.posthouse.migration.FileReport;
+import org.posthouse.migration.RemoteServer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "files",
         mixinStandardHelpOptions = true,
         description = "Import a user's mail from Maildir, mbox, Thunderbird's folders, .eml files, PST,"
-                + " mdbox, sdbox or a zip of these. Running it again adds only what is new. Exits with"
+                + " Google Takeout, mdbox, sdbox or a zip of these. Running it again adds only what is new. Exits with"
                 + " 1 if anything was skipped.")
 final class ImportFilesCommand extends MailFilesCommand {
     @Parameters(index = "1", paramLabel = "PATH", description = "A file or folder; its kind is recognized.")
@@ -44,10 +45,17 @@ final class ImportFilesCommand extends MailFilesCommand {
             description = "Date Maildir and .eml messages by their files' modification time, as Dovecot does.")
     private boolean mtime;
 
+    @Option(
+            names = "--labels",
+            paramLabel = "HOW",
+            description = "Google Takeout's labels: 'keywords' on one copy (default), or a copy in each label's"
+                    + " folder: 'folders'.")
+    private RemoteServer.Labels labels = RemoteServer.Labels.KEYWORDS;
+
     @Override
     FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress) throws IOException {
-        FileReport report =
-                FileImport.run(path, mail, new FileImport.Options(into, dryRun, again, keepUids, mtime), progress);
+        FileReport report = FileImport.run(
+                path, mail, new FileImport.Options(into, dryRun, again, keepUids, mtime, labels), progress);
         long used = mail.folders().stream().mapToLong(UserMail.Folder::bytes).sum() + (dryRun ? report.bytes() : 0);
         if (user.quotaBytes() > 0 && used > user.quotaBytes()) {
             progress.accept("With this mail " + user.address() + " is over the quota of "

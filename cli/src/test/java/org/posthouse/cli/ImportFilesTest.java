@@ -170,6 +170,15 @@ class ImportFilesTest {
     }
 
     @Test
+    void takeoutsLabelsBecomeFolders() throws IOException {
+        Files.writeString(
+                folder.resolve("takeout.mbox"),
+                "From 1@xxx Tue Mar 03 10:00:00 +0000 2020\nX-Gmail-Labels: Sent,Shared/Team\nSubject: label\n\n");
+        assertThat(run("import files bob ~/takeout.mbox --labels folders").done())
+                .contains("Sent", "Shared (imported)/Team", "2 messages imported.");
+    }
+
+    @Test
     void dovecotReadsAnExportAndItsMdboxComesBack(@TempDir Path home) throws IOException, InterruptedException {
         assumeTrue(Dovecot.missing().isEmpty(), () -> Dovecot.missing().orElseThrow());
         run("export ann --folder A --to " + home + "/Maildir").done();

@@ -26,6 +26,7 @@ public final class SpecialUseNames {
         \\Sent: sendte elementer, sendt post, lähetetyt, wysłane, elementy wysłane, odeslané, odeslaná pošta, odoslané
         \\Sent: elküldött, elküldött elemek, trimise, отправленные, надіслані, gönderilmiş öğeler, gönderilmiş
         \\Sent: απεσταλμένα, 送信済み, 送信済みアイテム, 送信済みメール, 已发送, 已发送邮件, 寄件備份, 보낸 편지함
+        \\Sent: odoslaná pošta, elemente trimise, poslane stavke, enviats, elements enviats, 已发邮件, 보낸편지함
         \\Trash: trash, deleted, deleted items, deleted messages, papierkorb, gelöscht, gelöschte elemente
         \\Trash: gelöschte objekte, corbeille, éléments supprimés, messages supprimés, papelera, elementos eliminados
         \\Trash: lixeira, lixo, itens excluídos, itens eliminados, cestino, posta eliminata, elementi eliminati
@@ -33,6 +34,7 @@ public final class SpecialUseNames {
         \\Trash: slettede elementer, roskakori, poistetut, kosz, elementy usunięte, koš, odstraněná pošta, kôš, lomtár
         \\Trash: törölt elemek, coș de gunoi, корзина, удаленные, кошик, çöp kutusu, silinmiş öğeler, ごみ箱
         \\Trash: κάδος απορριμμάτων, 削除済みアイテム, 已删除, 已删除邮件, 垃圾桶, 휴지통
+        \\Trash: verwijderde berichten, mensajes eliminados, удалённые, видалені, elemente șterse, paperera, ゴミ箱
         """);
 
     private SpecialUseNames() {}

@@ -4,13 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action.ImportFolder;
@@ -27,7 +22,9 @@ public final class FileImport {
     /// @param again whether mail comes back that was imported before and is no longer in its folder
     /// @param keepUids whether unused folders take a Maildir's UIDVALIDITY and UIDs
     /// @param mtime whether single messages are dated by their files, whatever names and headers say
-    public record Options(String into, boolean dryRun, boolean again, boolean keepUids, boolean mtime) {}
+    /// @param labels what becomes of the user's labels in Google Takeout
+    public record Options(
+            String into, boolean dryRun, boolean again, boolean keepUids, boolean mtime, RemoteServer.Labels labels) {}
 
     private FileImport() {}
 
@@ -44,6 +41,9 @@ public final class FileImport {
         } catch (MailSink.StoreFailure e) {
             throw new IOException("the import stopped; the same command goes on from there: " + e.getMessage(), e);
         }
+        if (run.takeout != null) {
+            run.done.addAll(run.takeout.report(run));
+        }
         if (run.done.isEmpty() && run.skipped.isEmpty()) {
             run.skipped(path.toString(), "no mail was found");
         }
@@ -54,47 +54,77 @@ public final class FileImport {
         private final UserMail mail;
         private final Options options;
         private final Consumer<String> progress;
-        private final Map<String, UserMail.Folder> before = new HashMap<>();
+        private final FileTargets targets;
+        private final MessagesByDate stored;
         private final List<FileReport.Folder> done = new ArrayList<>();
         private final List<Remark> skipped = new ArrayList<>();
         private final List<Remark> notes = new ArrayList<>();
         private FileImportFolder current;
+        private TakeoutImport takeout;
+        private boolean inTakeout;
         private long read;
 
         Run(UserMail mail, Options options, Consumer<String> progress) throws IOException {
             this.mail = mail;
             this.options = options;
             this.progress = progress;
-            mail.folders().forEach(folder -> before.put(folder.name(), folder));
+            List<UserMail.Folder> folders = mail.folders();
+            if (!options.dryRun() && ReservedNames.repair(mail, folders)) {
+                note(mail.user(), "renamed the folder Shared or Other Users, which mail clients could not open");
+                folders = mail.folders();
+            }
+            targets = new FileTargets(folders, options);
+            stored = new MessagesByDate(mail, folders);
         }
 
         @Override
         public void folder(List<String> levels, boolean subscribed, long uidValidity, long uidNext) throws IOException {
             finishFolder();
-            String joined = Stream.concat(
-                            Stream.of(options.into().split("/")).filter(level -> !level.isEmpty()), levels.stream())
-                    .map(level -> level.replaceAll("^$|[/\\p{Cc}\\p{Zl}\\p{Zp}]", "_"))
-                    .collect(Collectors.joining("/"));
-            String name = joined.isEmpty() ? MailboxNames.INBOX : MailboxNames.canonical(joined);
+            String sourceName = targets.sourceName(levels);
+            ImportFolder target = targets.of(sourceName);
+            String name = target.name();
             if (!MailboxNames.fits(name)) {
                 throw new IOException("the folder's name is too long, or has too many levels");
             }
-            ImportFolder source = ImportFolder.named(name).uids(uidValidity, uidNext);
+            ImportFolder source = target.uids(uidValidity, uidNext);
             try {
                 current = new FileImportFolder(
-                        mail, subscribed ? source.subscribe() : source, Optional.ofNullable(before.get(name)), options);
+                        mail,
+                        sourceName,
+                        subscribed ? source.subscribe() : source,
+                        targets.existing(name),
+                        stored,
+                        options);
             } catch (IOException e) {
                 throw new StoreFailure(e);
             }
         }
 
         @Override
-        public void message(long uid, Flags flags, Stamp date, SpooledMessage message) {
+        public void message(long uid, Flags flags, Stamp date, SpooledMessage message, EarlierForm earlier) {
             try {
-                current.add(uid, flags, date, message);
+                current.add(uid, flags, date, message, earlier);
             } catch (IOException e) {
                 throw new StoreFailure(e);
             }
+            count();
+        }
+
+        @Override
+        public void labelled(List<String> labels, Flags flags, Stamp date, SpooledMessage message) {
+            try {
+                if (takeout == null) {
+                    takeout = new TakeoutImport(mail, options, targets, stored);
+                }
+                inTakeout = true;
+                takeout.add(labels, flags, date, message);
+            } catch (IOException e) {
+                throw new StoreFailure(e);
+            }
+            count();
+        }
+
+        private void count() {
             if (++read % PROGRESS_EVERY == 0) {
                 progress.accept(read + " messages read ...");
             }
@@ -102,10 +132,14 @@ public final class FileImport {
 
         void finishFolder() {
             try {
-                if (current != null) {
-                    done.add(current.finish(this));
-                    current = null;
+                if (inTakeout) {
+                    takeout.finishFile();
                 }
+                if (current != null && !(inTakeout && current.isEmpty())) {
+                    done.add(current.finish(this));
+                }
+                current = null;
+                inTakeout = false;
             } catch (IOException e) {
                 throw new StoreFailure(e);
             }

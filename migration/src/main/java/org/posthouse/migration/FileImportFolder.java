@@ -2,6 +2,7 @@ package org.posthouse.migration;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -12,11 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.posthouse.mail.Flags;
-import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.Action.Stamp;
 import org.posthouse.mailstore.FolderWriter;
@@ -25,10 +25,9 @@ import org.posthouse.mailstore.UserMail;
 /// One folder of a [FileImport]. A message is known by its whole content and by how often that came before in the
 /// source, so true twins stay two. It is left out if an earlier import remembers it, or if the folder holds it.
 final class FileImportFolder {
-    /// The store's limits.
-    private static final int KEYWORDS_MAX = 250;
-    private static final int KEYWORD_CHARS_MAX = 100;
-    private static final Pattern NO_ATOM = Pattern.compile("[^!-~]|[(){%*\"\\\\\\]]");
+    static final String MEMOS = "file/";
+
+    private static final Pattern SEPARATOR = Pattern.compile("(\r\n)?From\\s");
     private static final int KEY_BYTES = 18;
 
     private final UserMail mail;
@@ -44,43 +43,55 @@ final class FileImportFolder {
     /// By size: only those are fetched that may equal a message of the source.
     private final Map<Long, List<UserMail.Message>> uncompared = new HashMap<>();
 
-    private final Set<String> keywords = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    private boolean keywordsLost;
+    private final KeywordLimit keywords;
+    private final MessagesByDate stored;
+    private final boolean repeated;
     private boolean uidsRise = true;
     private long lastUid;
     private long added;
     private long known;
     private long bytes;
 
-    FileImportFolder(UserMail mail, ImportFolder source, Optional<UserMail.Folder> before, FileImport.Options options)
+    /// @param sourceName as [FileTargets#sourceName]
+    /// @param source under its name here
+    FileImportFolder(
+            UserMail mail,
+            String sourceName,
+            ImportFolder source,
+            Optional<UserMail.Folder> before,
+            MessagesByDate stored,
+            FileImport.Options options)
             throws IOException {
         this.mail = mail;
         this.source = source;
         this.options = options;
         this.before = before;
-        prefix = "file/" + key(DigestUtils.sha256(source.name())) + "/";
+        this.stored = stored;
+        prefix = MEMOS + key(DigestUtils.sha256(sourceName)) + "/";
         mail.memos(prefix, (key, _) -> remembered.add(key.substring(prefix.length())));
-        if (before.isPresent()) {
-            for (UserMail.Message message : FileExport.messages(mail, before.get())) {
-                uncompared
-                        .computeIfAbsent(message.size(), _ -> new ArrayList<>())
-                        .add(message);
-                keywords.addAll(message.flags().keywords());
-            }
+        repeated = !remembered.isEmpty();
+        List<UserMail.Message> messages = before.isPresent() ? FileExport.messages(mail, before.get()) : List.of();
+        for (UserMail.Message message : messages) {
+            uncompared.computeIfAbsent(message.size(), _ -> new ArrayList<>()).add(message);
         }
+        keywords = new KeywordLimit(messages);
         withUids = options.keepUids()
                 && source.uidValidity() > 0
                 && (before.isEmpty() || before.get().uidNext() == 1 || sameValidity());
-        ImportFolder target = ImportFolder.named(source.name()).uids(0, withUids ? source.uidNext() : 0);
-        writer = mail.writer(source.subscribed() && remembered.isEmpty() ? target.subscribe() : target);
+        ImportFolder target =
+                ImportFolder.named(source.name()).use(source.specialUse()).uids(0, withUids ? source.uidNext() : 0);
+        writer = mail.writer(source.subscribed() && !repeated ? target.subscribe() : target);
     }
 
-    void add(long uid, Flags flags, Stamp date, SpooledMessage message) throws IOException {
+    void add(long uid, Flags flags, Stamp date, SpooledMessage message, EarlierForm earlier) throws IOException {
         String content = key(message.sha256());
-        int occurrence = occurrences.merge(content, 1, Integer::sum);
-        String key = content + occurrence;
+        String identity = earlier instanceof EarlierForm.Rendered form ? key(form.sha256()) : content;
+        int occurrence = occurrences.merge(identity, 1, Integer::sum);
+        String key = identity + occurrence;
         boolean imported = remembered.remove(key);
-        if ((imported && !options.again()) || occurrence <= copiesHere(content, message.size())) {
+        if ((imported && !options.again())
+                || occurrence
+                        <= copiesHere(content, message.size()) + earlierCopies(earlier, content, message.size())) {
             known++;
             return;
         }
@@ -88,12 +99,7 @@ final class FileImportFolder {
         bytes += message.size();
         uidsRise &= uid > lastUid;
         lastUid = uid;
-        Flags allowed = new Flags(
-                flags.bits(),
-                flags.keywords().stream()
-                        .map(FileImportFolder::atom)
-                        .filter(this::admit)
-                        .toList());
+        Flags allowed = keywords.fit(flags);
         if (!options.dryRun()) {
             try (InputStream body = message.open()) {
                 writer.add(withUids ? uid : 0, imported ? "" : prefix + key, allowed, date, body);
@@ -108,18 +114,41 @@ final class FileImportFolder {
         return present.getOrDefault(content, 0);
     }
 
-    /// Labels and categories are any text; Thunderbird too spells them in modified UTF-7.
-    private static String atom(String keyword) {
-        String ascii = keyword.chars().allMatch(c -> c < 0x80) ? keyword : MailboxNames.encode(keyword);
-        return ascii.isEmpty() ? "_" : NO_ATOM.matcher(ascii).replaceAll("_");
+    private int earlierCopies(EarlierForm earlier, String content, long size) throws IOException {
+        return switch (earlier) {
+            case EarlierForm.Same _ -> 0;
+            case EarlierForm.Rendered form ->
+                key(form.sha256()).equals(content) ? 0 : copiesHere(key(form.sha256()), form.size());
+            case EarlierForm.Merged form -> repeated && !options.again() ? mergedCopies(form.date(), content, size) : 0;
+        };
     }
 
-    private boolean admit(String keyword) {
-        if (keywords.size() < KEYWORDS_MAX && keyword.length() <= KEYWORD_CHARS_MAX) {
-            keywords.add(keyword);
-        }
-        keywordsLost |= !keywords.contains(keyword);
-        return keywords.contains(keyword);
+    /// Counts the stored messages that consist of this one, a `From ` line and more.
+    private int mergedCopies(Stamp date, String content, long size) throws IOException {
+        List<UserMail.Message> found = new ArrayList<>();
+        mail.read(
+                stored.at(date).stream()
+                        .map(MessagesByDate.Stored::message)
+                        .filter(each -> each.size() > size)
+                        .toList(),
+                (message, body) -> {
+                    InputStream start = BoundedInputStream.builder()
+                            .setInputStream(body)
+                            .setMaxCount(size)
+                            .get();
+                    if (key(DigestUtils.sha256(start)).equals(content)
+                            && SEPARATOR
+                                    .matcher(new String(body.readNBytes(8), StandardCharsets.ISO_8859_1))
+                                    .lookingAt()) {
+                        found.add(message);
+                    }
+                });
+        return found.size();
+    }
+
+    /// Whether the source had no message for it.
+    boolean isEmpty() {
+        return added + known == 0;
     }
 
     FileReport.Folder finish(MailSink remarks) throws IOException {
@@ -130,12 +159,7 @@ final class FileImportFolder {
                 remarks.note(source.name(), "has new UIDs: the source lists none, or the folder was used here before");
             }
         }
-        if (keywordsLost) {
-            remarks.skipped(
-                    source.name(),
-                    "keywords beyond " + KEYWORDS_MAX + " in the folder, or longer than " + KEYWORD_CHARS_MAX
-                            + " characters");
-        }
+        keywords.report(source.name(), remarks);
         return new FileReport.Folder(source.name(), added - writer.skipped(), known + writer.skipped(), bytes);
     }
 
@@ -158,7 +182,7 @@ final class FileImportFolder {
         return exact;
     }
 
-    private static String key(byte[] sha256) {
+    static String key(byte[] sha256) {
         return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(sha256, KEY_BYTES));
     }
 }

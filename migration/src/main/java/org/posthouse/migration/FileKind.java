@@ -14,13 +14,19 @@ enum FileKind {
     /// Indexes and settings of mail programs.
     HOUSEKEEPING;
 
+    static final String OLM = "Outlook for Mac's .olm format is not supported; drag each folder from Outlook to the"
+            + " Finder, which saves it as mbox, or use 'posthouse import imap'";
+
+    private static final String COMPOUND_FILE = "\u00d0\u00cf\u0011\u00e0";
+    /// The message's length, then its header.
+    private static final Pattern EMLX = Pattern.compile("\\d{1,10} *\r?\n" + MboxReader.FIELD.pattern());
     private static final int HEAD_BYTES = 32 << 10;
-    private static final Pattern MAIL_FIELD =
+    static final Pattern MAIL_FIELD =
             Pattern.compile("(?im)^(from|to|date|subject|received|message-id|return-path|mime-version) ?:");
     private static final Pattern HOUSEKEEPING_NAME =
             Pattern.compile("(?i)\\.?dovecot[-.].*|\\.?subscriptions|maildir(folder|size)|courier(imap|pop3).*"
                     + "|.*\\.(msf|lock)|(msgFilterRules|popstate)\\.dat|(filter|junk)log\\.html"
-                    + "|table_of_contents|Info\\.plist"
+                    + "|table_of_contents|Info\\.plist|archive_browser\\.html"
                     + "|\\.(DS_Store|_.*|uidvalidity|mbsyncstate.*|mh_sequences)|Thumbs\\.db|desktop\\.ini");
 
     /// @throws IOException if it is none of these
@@ -34,6 +40,7 @@ enum FileKind {
         if (head.startsWith("!BDN")) {
             return PST;
         }
+        refuseUnsupported(name.toLowerCase(Locale.ROOT), head);
         if (head.startsWith("PK\3\4")) {
             return ZIP;
         }
@@ -65,6 +72,21 @@ enum FileKind {
 
     static boolean eml(String name) {
         return FileNames.withoutEnding(name).toLowerCase(Locale.ROOT).endsWith(".eml");
+    }
+
+    private static void refuseUnsupported(String name, String head) throws IOException {
+        if (head.startsWith("PK\3\4") && name.endsWith(".olm")) {
+            throw new IOException(OLM);
+        }
+        if (head.startsWith(COMPOUND_FILE)
+                && (name.endsWith(".msg") || head.replace("\0", "").contains("__substg1.0_"))) {
+            throw new IOException("Outlook's .msg format is not supported; drag the messages into a folder in Outlook"
+                    + " and export it as PST");
+        }
+        if (EMLX.matcher(head).lookingAt() && (name.endsWith(".emlx") || head.contains("<plist"))) {
+            throw new IOException("Apple Mail's .emlx format is not supported; choose Mailbox > Export Mailbox in Mail"
+                    + " and import the result");
+        }
     }
 
     private static String whyNot(String head) {

@@ -30,6 +30,8 @@ final class FromLine {
             + "|" + ISO + "|" + OF_HEADER + ")(?: remote from \\S+)?");
     private static final Pattern USUAL = Pattern.compile("From \\S+ \\w{3} \\w{3} \\d\\d? \\d\\d:\\d\\d:\\d\\d \\d{4}");
     private static final Pattern SENDER = Pattern.compile("From( -| MAILER-DAEMON| \\S+@\\S+|$)( .*)?");
+    private static final Pattern THUNDERBIRD = Pattern.compile("From( -( .*)?)?");
+    private static final Pattern TAKEOUT = Pattern.compile("From \\d+@xxx .*");
     private static final Pattern SPACES = Pattern.compile("\\s+");
     private static final DateTimeFormatter WRITTEN =
             DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US).withZone(ZoneOffset.UTC);
@@ -54,6 +56,16 @@ final class FromLine {
     /// Whether it begins like such a line, whatever follows.
     static boolean hasSender(String line) {
         return SENDER.matcher(words(line)).matches();
+    }
+
+    /// Thunderbird writes `-` for the sender, or nothing at all.
+    static boolean ofThunderbird(String line) {
+        return THUNDERBIRD.matcher(words(line)).matches();
+    }
+
+    /// Google Takeout writes the message's id for the sender.
+    static boolean ofTakeout(String line) {
+        return TAKEOUT.matcher(words(line)).matches();
     }
 
     /// A date as asctime(3), ISO 8601 or RFC 5322 spell it; UTC if it has no zone.

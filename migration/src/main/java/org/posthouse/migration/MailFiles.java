@@ -140,6 +140,10 @@ final class MailFiles {
         }
         try (FileSystem zip = openZip(file, "UTF-8")) {
             Path top = zip.getPath("/");
+            if (Stream.of("Local", "Accounts").map(top::resolve).anyMatch(Files::isDirectory)
+                    && Files.exists(top.resolve("Categories.xml"))) {
+                throw new IOException(FileKind.OLM);
+            }
             MailFiles files = new MailFiles(sink, top, where(file), mtime);
             List<Path> entries = list(top).stream()
                     .filter(entry -> !NO_MAIL.matcher(FileNames.of(entry)).matches())
@@ -222,7 +226,8 @@ final class MailFiles {
                     uid,
                     index.flags(name).orElseGet(() -> loose ? status.flags() : Flags.NONE),
                     date.isPresent() ? date.get() : modified(file),
-                    message);
+                    message,
+                    new EarlierForm.Same());
         }
     }
 

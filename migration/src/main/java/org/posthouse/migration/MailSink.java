@@ -24,7 +24,10 @@ interface MailSink {
     void folder(List<String> levels, boolean subscribed, long uidValidity, long uidNext) throws IOException;
 
     /// @param uid 0 for none
-    void message(long uid, Flags flags, Stamp date, SpooledMessage message);
+    void message(long uid, Flags flags, Stamp date, SpooledMessage message, EarlierForm earlier);
+
+    /// A message of Google Takeout: its labels decide where it goes, not the current folder.
+    void labelled(List<String> labels, Flags flags, Stamp date, SpooledMessage message);
 
     /// Something is left out that a person should look at.
     void skipped(String where, String why);

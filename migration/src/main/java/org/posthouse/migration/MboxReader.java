@@ -16,6 +16,7 @@ final class MboxReader {
     private static final Pattern AFTER_BODY = Pattern.compile("(?s).(?:\r?\n){0,2}(?:(?<=\n)(From [^\n]*)\n.*)?");
     private static final int LOOK_AHEAD_BYTES_MAX = 16 << 20;
     private static final int LINE_BYTES = 600;
+    private static final int HEADER_BYTES = 32 << 10;
 
     private final OctetLines lines;
     private final String where;
@@ -23,6 +24,8 @@ final class MboxReader {
     private String fromLine = "";
     private long fromNumber;
     private long wastedBytes;
+    /// Whether `fromLine` is one that earlier releases took for text.
+    private boolean oddSeparator;
 
     MboxReader(OctetLines lines, String where, MailSink sink) {
         this.lines = lines;
@@ -36,7 +39,7 @@ final class MboxReader {
         try {
             skipToFirst();
             for (boolean first = true; !fromLine.isEmpty(); first = false) {
-                Optional<Stamp> date = FromLine.date(fromLine).filter(stamp -> stamp.seconds() > 0);
+                String separator = fromLine;
                 String at = at(fromNumber);
                 StatusHeaders status = new StatusHeaders();
                 try (SpooledMessage message = new SpooledMessage()) {
@@ -46,11 +49,7 @@ final class MboxReader {
                     } else if (message.size() == 0) {
                         sink.skipped(at, "the message is empty");
                     } else if (!first || !status.internal()) {
-                        date = date.isPresent() ? date : message.headerDate();
-                        if (date.isEmpty()) {
-                            sink.note(at, "no readable date; that of the file is used");
-                        }
-                        sink.message(0, status.flags(), date.orElse(fileDate), message);
+                        deliver(separator, at, status, message, fileDate);
                     }
                 }
             }
@@ -59,6 +58,31 @@ final class MboxReader {
         }
         if (expunged > 0) {
             sink.note(where, "left out as deleted in Thunderbird: " + expunged);
+        }
+    }
+
+    private void deliver(String separator, String at, StatusHeaders status, SpooledMessage message, Stamp fileDate)
+            throws IOException {
+        Optional<Stamp> written = FromLine.date(separator).filter(stamp -> stamp.seconds() > 0);
+        // Thunderbird writes the time of the download.
+        Optional<Stamp> arrived = written.isEmpty() || FromLine.ofThunderbird(separator)
+                ? message.headerDate()
+                        .filter(stamp -> stamp.seconds() > 0 || written.isEmpty())
+                        .or(() -> written)
+                : written;
+        if (arrived.isEmpty()) {
+            sink.note(at, "no readable date; that of the file is used");
+        }
+        Stamp date = arrived.orElse(fileDate);
+        if (status.hasGmailFields() && FromLine.ofTakeout(separator)) {
+            sink.labelled(status.labels(), status.flagsWithoutLabels(), date, message);
+        } else {
+            sink.message(
+                    0,
+                    status.flags(),
+                    date,
+                    message,
+                    oddSeparator ? new EarlierForm.Merged(written.orElse(date)) : new EarlierForm.Same());
         }
     }
 
@@ -76,6 +100,7 @@ final class MboxReader {
 
     /// Up to the next From line, which is kept.
     private void readMessage(SpooledMessage message, StatusHeaders status) throws IOException {
+        oddSeparator = false;
         boolean header = true;
         boolean emptyLineHeld = false; // the last one belongs to the mbox
         long verbatim = 0;
@@ -123,6 +148,12 @@ final class MboxReader {
         if (next.startsWith("X-Mozilla-")
                 || line.equals(fromLine)
                 || (afterEmptyLine && TIME.matcher(line).find())) {
+            return true;
+        }
+        String header = lines.peek(0, HEADER_BYTES).split("\n\r?\n", 2)[0];
+        if ((FromLine.ofThunderbird(line) || line.strip().equals("From MAILER-DAEMON"))
+                && FileKind.MAIL_FIELD.matcher(header).find()) {
+            oddSeparator = true;
             return true;
         }
         sink.skipped(at(lines.number() - 1), "a 'From ' line without a date; what follows stays in the message before");

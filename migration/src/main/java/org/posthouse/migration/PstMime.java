@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -30,19 +31,19 @@ import org.apache.commons.codec.digest.DigestUtils;
 import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.posthouse.mail.Flags;
 
-/// Makes a MIME message of a PST's item. The same item must give the same bytes: a second import knows it by them.
+/// Makes a MIME message of a PST's item. A second import knows the item by the bytes of its basic form, which has no
+/// recovered addresses and no text from RTF. That form must never change.
 final class PstMime {
     private static final int SUBMIT_TIME = 0x0039;
     private static final int DELIVERY_TIME = 0x0e06;
     private static final int CREATION_TIME = 0x3007;
     private static final int BODY = 0x1000;
+    private static final int RTF = 0x1009;
     private static final int HTML = 0x1013;
     private static final int REFERENCES = 0x1039;
     private static final int LAST_VERB = 0x1081;
     private static final int FLAG_STATUS = 0x1090;
     private static final int LONG_FILENAME = 0x3707;
-    private static final int SENDER_SMTP = 0x5d01;
-    private static final int AUTHOR_SMTP = 0x5d02;
     private static final int REPLIED = 102;
     private static final int REPLIED_TO_ALL = 103;
     private static final int FORWARDED = 104;
@@ -51,15 +52,36 @@ final class PstMime {
     /// At most 44 octets, so that an encoded word stays within 75 characters (RFC 2047 section 2).
     private static final Pattern WORD = Pattern.compile("(?s)\\p{ASCII}{12,44}|.{1,11}");
 
+    private static final String UNKNOWN = "unknown@invalid";
+
     private final OutputStream out;
     private final Consumer<String> missing;
+    /// Null for the basic form.
+    private final PstAddresses addresses;
+
+    private boolean amended;
     private String boundaryStem = "";
     private int boundaries;
 
-    /// @param missing told of parts that are left out
-    PstMime(OutputStream out, Consumer<String> missing) {
+    private PstMime(OutputStream out, PstAddresses addresses, Consumer<String> missing) {
         this.out = out;
+        this.addresses = addresses;
         this.missing = missing;
+    }
+
+    /// @param missing told of parts that are left out
+    /// @return the basic form
+    static EarlierForm render(PSTMessage item, OutputStream out, PstAddresses addresses, Consumer<String> missing)
+            throws IOException, PSTException {
+        PstMime full = new PstMime(out, addresses, missing);
+        full.message(item, 0);
+        if (!full.amended) {
+            return new EarlierForm.Same();
+        }
+        try (SpooledMessage basic = new SpooledMessage()) {
+            new PstMime(basic, null, _ -> {}).message(item, 0);
+            return new EarlierForm.Rendered(basic.sha256(), basic.size());
+        }
     }
 
     /// The library's own tests for replied, forwarded and flagged read the wrong bits.
@@ -89,7 +111,7 @@ final class PstMime {
                 .orElse(Instant.EPOCH);
     }
 
-    void message(PSTMessage item, int depth) throws IOException, PSTException {
+    private void message(PSTMessage item, int depth) throws IOException, PSTException {
         String header = header(item);
         boundaryStem = "=_" + DigestUtils.sha256Hex(header).substring(0, 16);
         write(header + "MIME-Version: 1.0\r\n");
@@ -101,26 +123,19 @@ final class PstMime {
         if (count == 0 && item.hasAttachments()) {
             missing.accept("its attachments cannot be found");
         }
-        String plain = PstProperties.text(item, BODY);
-        String html = item.getBodyHTML();
-        if ((plain.isEmpty() && PstProperties.large(item, BODY))
-                || (html.isEmpty() && PstProperties.large(item, HTML))) {
-            missing.accept("its text cannot be read");
-        }
+        Body body = new Body(item);
+        String plain = body.plain;
+        String html = body.html;
         List<PstReader.Step> texts = new ArrayList<>();
         if (!plain.isEmpty() || html.isEmpty()) {
             texts.add(() -> text("text/plain; charset=utf-8", plain));
         }
         List<PstReader.Step> related = new ArrayList<>(List.of(() -> text("text/html; charset=utf-8", html)));
         List<PstReader.Step> mixed = new ArrayList<>(List.of(() -> multipart("alternative", texts)));
-        if (html.isEmpty()) {
-            part("its formatted text", () -> {
-                String rtf = item.getRTFBody();
-                if (!rtf.isEmpty() && (plain.isEmpty() || !rtf.contains("\\fromtext"))) {
-                    mixed.add(() -> text("application/rtf\r\nContent-Disposition: attachment; filename=body.rtf", rtf));
-                }
-            });
-        } else {
+        if (body.rtf.length > 0) {
+            mixed.add(() -> octets("application/rtf\r\nContent-Disposition: attachment; filename=body.rtf", body.rtf));
+        }
+        if (!html.isEmpty()) {
             texts.add(() -> multipart("related; type=\"text/html\"", related));
         }
         for (int i : IntStream.range(0, count).toArray()) {
@@ -133,6 +148,49 @@ final class PstMime {
             });
         }
         multipart("mixed", mixed);
+    }
+
+    /// An item's texts; each is empty if it is not written.
+    private final class Body {
+        private String plain;
+        private String html;
+        private byte[] rtf = {};
+
+        Body(PSTMessage item) throws IOException {
+            plain = PstProperties.text(item, BODY);
+            html = item.getBodyHTML();
+            if ((plain.isEmpty() && PstProperties.large(item, BODY))
+                    || (html.isEmpty() && PstProperties.large(item, HTML))) {
+                missing.accept("its text cannot be read");
+            }
+            if (html.isEmpty()) {
+                part("its formatted text", addresses == null ? () -> attachRtf(item) : () -> convertRtf(item));
+            }
+        }
+
+        private void attachRtf(PSTMessage item) throws IOException, PSTException {
+            String text = item.getRTFBody();
+            if (plain.isEmpty() || !text.contains("\\fromtext")) {
+                rtf = text.getBytes(StandardCharsets.UTF_8);
+            }
+        }
+
+        private void convertRtf(PSTMessage item) throws IOException {
+            String text = CompressedRtf.unpack(PstProperties.binary(item, RTF));
+            if (text.isEmpty() || (RtfBody.wrapsText(text) && !plain.isBlank())) {
+                return;
+            }
+            amended = true;
+            rtf = text.getBytes(StandardCharsets.ISO_8859_1); // stays attached if the conversion fails
+            if (plain.isBlank() || RtfBody.wrapsHtml(text)) {
+                RtfBody converted = RtfBody.of(text);
+                plain = plain.isBlank() ? converted.plain() : plain;
+                html = converted.html();
+            }
+            if (RtfBody.wrapsText(text)) {
+                rtf = new byte[0];
+            }
+        }
     }
 
     /// The header as it was received, if it was; what is missing is made of the item's properties.
@@ -155,16 +213,9 @@ final class PstMime {
                 "Date",
                 DateTimeFormatter.RFC_1123_DATE_TIME.format(
                         time(item, SUBMIT_TIME, DELIVERY_TIME, CREATION_TIME).atOffset(ZoneOffset.UTC)));
-        made.put(
-                "From",
-                address(
-                        item.getSentRepresentingName().isEmpty()
-                                ? item.getSenderName()
-                                : item.getSentRepresentingName(),
-                        PstProperties.text(item, AUTHOR_SMTP),
-                        item.getSentRepresentingEmailAddress(),
-                        PstProperties.text(item, SENDER_SMTP),
-                        item.getSenderEmailAddress()));
+        if (!present.contains("from")) {
+            made.put("From", author(item));
+        }
         if (!present.contains("to")) {
             part("its recipients", () -> recipients(item, made));
         }
@@ -180,7 +231,32 @@ final class PstMime {
         return header.toString();
     }
 
-    private static void recipients(PSTMessage item, Map<String, String> fields) throws IOException, PSTException {
+    private String author(PSTMessage item) throws IOException {
+        String name = item.getSentRepresentingName().isEmpty() ? item.getSenderName() : item.getSentRepresentingName();
+        String stated = address(
+                name,
+                PstProperties.text(item, PstAddresses.AUTHOR_SMTP),
+                item.getSentRepresentingEmailAddress(),
+                PstProperties.text(item, PstAddresses.SENDER_SMTP),
+                item.getSenderEmailAddress());
+        return needsAddress(stated) ? recovered(name, addresses.author(item, name)) : stated;
+    }
+
+    private String recipient(PSTRecipient one) throws IOException {
+        String stated = address(one.getDisplayName(), one.getSmtpAddress(), one.getEmailAddress());
+        return needsAddress(stated) ? recovered(one.getDisplayName(), addresses.recipient(one)) : stated;
+    }
+
+    private boolean needsAddress(String stated) {
+        return addresses != null && stated.contains(UNKNOWN);
+    }
+
+    private String recovered(String name, Optional<String> found) {
+        amended |= found.isPresent();
+        return address(name, found.orElse(UNKNOWN));
+    }
+
+    private void recipients(PSTMessage item, Map<String, String> fields) throws IOException, PSTException {
         for (int i = 0; i < item.getNumberOfRecipients(); i++) {
             PSTRecipient one = item.getRecipient(i);
             String field =
@@ -189,10 +265,7 @@ final class PstMime {
                         case PSTRecipient.MAPI_BCC -> "Bcc";
                         default -> "To";
                     };
-            fields.merge(
-                    field,
-                    address(one.getDisplayName(), one.getSmtpAddress(), one.getEmailAddress()),
-                    (before, next) -> before + ",\r\n " + next);
+            fields.merge(field, recipient(one), (before, next) -> before + ",\r\n " + next);
         }
     }
 
@@ -201,7 +274,7 @@ final class PstMime {
         String address = Stream.of(candidates)
                 .filter(one -> one.matches("(?!/)[^\\p{Cc} <>@]+@[^\\p{Cc} <>@]+"))
                 .findFirst()
-                .orElse("unknown@invalid");
+                .orElse(UNKNOWN);
         String phrase = encoded(name).equals(name) ? '"' + name.replaceAll("[\"\\\\]", "\\\\$0") + '"' : encoded(name);
         return name.isEmpty() ? address : phrase + " <" + address + ">";
     }
@@ -267,8 +340,12 @@ final class PstMime {
     }
 
     private void text(String type, String text) throws IOException {
+        octets(type, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void octets(String type, byte[] content) throws IOException {
         try (OutputStream encoded = base64(type)) {
-            encoded.write(text.getBytes(StandardCharsets.UTF_8));
+            encoded.write(content);
         }
         write("\r\n");
     }

@@ -3,6 +3,7 @@ package org.posthouse.migration;
 import com.pff.DescriptorIndexNode;
 import com.pff.PSTFile;
 import com.pff.PSTObject;
+import com.pff.PSTRecipient;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -14,6 +15,8 @@ import java.util.TreeMap;
 /// What java-libpst reads but does not offer: properties by their numbers (MS-OXPROPS), and the tree of all nodes.
 final class PstProperties {
     static final int DISPLAY_NAME = 0x3001;
+
+    private static final int ENTRY_ID = 0x0fff;
 
     private PstProperties() {}
 
@@ -28,6 +31,23 @@ final class PstProperties {
         return text.indexOf('\ufffd') < 0
                 ? text
                 : (String) call(PSTObject.class, item, "getStringItem", types, property, 0, "windows-1252");
+    }
+
+    /// Empty if there is none.
+    static byte[] binary(PSTObject item, int property) throws IOException {
+        return call(PSTObject.class, item, "getBinaryItem", List.of(int.class), property) instanceof byte[] value
+                ? value
+                : new byte[0];
+    }
+
+    /// Empty if there is none.
+    static byte[] entryId(PSTRecipient recipient) throws IOException {
+        try {
+            Object value = ((Map<?, ?>) get(PSTRecipient.class.getDeclaredField("details"), recipient)).get(ENTRY_ID);
+            return value == null ? new byte[0] : (byte[]) get(value.getClass().getField("data"), value);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException(e);
+        }
     }
 
     /// Whether a value is so large that it lies apart. If that cannot be read, the library calls it empty.

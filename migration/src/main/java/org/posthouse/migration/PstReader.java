@@ -37,6 +37,7 @@ final class PstReader {
     private static final Pattern NO_MAIL =
             Pattern.compile("(?i)IPM\\.(Contact|DistList|Appointment|Task|StickyNote|Activity)(\\..*)?");
     private static final Pattern INTERNAL = Pattern.compile("(?i)IPM\\.(Microsoft\\.ScheduleData|Configuration)\\..*");
+    /// Part of the keys of earlier imports' memos. [FileTargets] maps all other names.
     private static final Map<String, String> STANDARD_NAMES = Map.of(
             "Posteingang|Boîte de réception|Bandeja de entrada|Posta in arrivo|Postvak IN", "INBOX",
             "Sent Items|Gesendete (Elemente|Objekte)|Éléments envoyés|Elementos enviados", "Sent",
@@ -50,6 +51,7 @@ final class PstReader {
     private final Map<Integer, List<Integer>> unvisited = new TreeMap<>();
     private final Set<Integer> seen = new HashSet<>();
     private PSTFile file;
+    private PstAddresses addresses;
 
     interface Step {
         void run() throws IOException, PSTException;
@@ -91,6 +93,12 @@ final class PstReader {
     private void read(PSTFile opened) throws IOException {
         file = opened;
         attempt(where + ", tree of nodes", () -> unvisited.putAll(PstProperties.children(file)));
+        addresses = new PstAddresses(
+                file,
+                unvisited.values().stream()
+                        .flatMap(List::stream)
+                        .filter(PstReader::isMessage)
+                        .toList());
         folder(ROOT, top, 0);
         List<Integer> orphans = unvisited.values().stream()
                 .flatMap(List::stream)
@@ -156,13 +164,17 @@ final class PstReader {
                         begun.set(true);
                     }
                     try (SpooledMessage message = new SpooledMessage()) {
-                        new PstMime(message, why -> sink.skipped(at + " " + LogText.quoted(item.getSubject()), why))
-                                .message(item, 0);
+                        EarlierForm basic = PstMime.render(
+                                item,
+                                message,
+                                addresses,
+                                why -> sink.skipped(at + " " + LogText.quoted(item.getSubject()), why));
                         sink.message(
                                 0,
                                 PstMime.flags(item),
                                 new Stamp(PstMime.received(item).getEpochSecond(), 0),
-                                message);
+                                message,
+                                basic);
                     }
                 }
             });

@@ -14,6 +14,7 @@ import org.posthouse.mail.Flags;
 /// The header fields in which mutt, Dovecot, Thunderbird and Google Takeout keep the state of one message of an mbox.
 final class StatusHeaders {
     private static final String LABELS = "x-gmail-labels";
+    private static final String THREAD = "x-gm-thrid";
     private static final Set<String> NAMES = Set.of(
             "status",
             "x-status",
@@ -47,7 +48,7 @@ final class StatusHeaders {
             from = line.indexOf(':') + 1;
             field = line.substring(0, Math.max(0, from - 1)).toLowerCase(Locale.ROOT);
             value = new StringBuilder();
-            if (NAMES.contains(field) || field.equals(LABELS)) {
+            if (NAMES.contains(field) || field.equals(LABELS) || field.equals(THREAD)) {
                 values.putIfAbsent(field, value);
             }
         }
@@ -57,7 +58,29 @@ final class StatusHeaders {
         return NAMES.contains(field);
     }
 
+    /// For a message that stays in its folder, whatever Gmail labels it has.
     Flags flags() {
+        if (!values.containsKey(LABELS) || values.containsKey("status")) {
+            return flagsWithoutLabels();
+        }
+        List<String> labels = labels();
+        return flagsWithoutLabels()
+                .plus(new Flags(
+                        (labels.contains("Unread") ? 0 : Flags.SEEN) | (labels.contains("Starred") ? Flags.FLAGGED : 0),
+                        labels.stream()
+                                .filter(label -> !STATE_LABELS.contains(label))
+                                .toList()));
+    }
+
+    List<String> labels() {
+        return GmailLabels.split(EncodedWords.decode(value(LABELS)));
+    }
+
+    boolean hasGmailFields() {
+        return values.containsKey(LABELS) || values.containsKey(THREAD);
+    }
+
+    Flags flagsWithoutLabels() {
         int mozilla = hex("x-mozilla-status");
         int bits =
                 (mozilla & MOZILLA_SAME) | ((hex("x-mozilla-status2") & MOZILLA_IMAP_DELETED) == 0 ? 0 : Flags.DELETED);
@@ -70,11 +93,6 @@ final class StatusHeaders {
                         .split("[\\s,]+")));
         if ((mozilla & MOZILLA_FORWARDED) != 0) {
             keywords.add("$Forwarded");
-        }
-        if (values.containsKey(LABELS) && !values.containsKey("status")) {
-            List<String> labels = List.of(EncodedWords.decode(value(LABELS)).split(" ?, ?"));
-            bits |= (labels.contains("Unread") ? 0 : Flags.SEEN) | (labels.contains("Starred") ? Flags.FLAGGED : 0);
-            labels.stream().filter(label -> !STATE_LABELS.contains(label)).forEach(keywords::add);
         }
         keywords.removeIf(String::isEmpty);
         return new Flags(bits, keywords);

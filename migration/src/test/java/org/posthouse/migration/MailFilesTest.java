@@ -46,7 +46,7 @@ class MailFilesTest implements MailSink {
     }
 
     @Override
-    public void message(long uid, Flags flags, Stamp date, SpooledMessage message) {
+    public void message(long uid, Flags flags, Stamp date, SpooledMessage message, EarlierForm earlier) {
         try (InputStream in = message.open()) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(text.replace("\r\n", "")).doesNotContain("\n");
@@ -59,6 +59,11 @@ class MailFilesTest implements MailSink {
         } catch (IOException e) {
             throw new StoreFailure(e);
         }
+    }
+
+    @Override
+    public void labelled(List<String> labels, Flags flags, Stamp date, SpooledMessage message) {
+        throw new AssertionError("none of these files is from Google Takeout");
     }
 
     @Override
@@ -75,7 +80,8 @@ class MailFilesTest implements MailSink {
     }
 
     private List<Read> read(Path path) throws IOException {
-        MailFiles.read(path, new FileImport.Options("", false, false, false, false), this);
+        MailFiles.read(
+                path, new FileImport.Options("", false, false, false, false, RemoteServer.Labels.KEYWORDS), this);
         return read;
     }
 
@@ -114,6 +120,61 @@ class MailFilesTest implements MailSink {
                 .extracting(Read::text)
                 .containsExactly(text + "From a\n>From b\n", MAIL);
         assertThat(skipped).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\nFrom \n",
+                "From \r\n",
+                "\nFrom - \n",
+                "From -\n",
+                "From - Di Mär 03 10:00:00 2020\n",
+                "\nFrom MAILER-DAEMON\n"
+            })
+    void oddSeparatorsSplit(String separator) throws IOException {
+        String second = "X-Account-Key: account1\n" + MAIL;
+        assertThat(read(file("box", FROM + MAIL + separator + second + FROM + MAIL)))
+                .extracting(Read::text)
+                .containsExactly(MAIL, second, MAIL);
+        assertThat(skipped).isEmpty();
+    }
+
+    @Test
+    void aBareFromWithoutAMailHeaderIsText() throws IOException {
+        String text = MAIL + "\nFrom \nAnn\n\nFrom \nPhone: 1\n\nTo: all\n";
+        assertThat(read(file("box", FROM + text))).extracting(Read::text).containsExactly(text);
+    }
+
+    @Test
+    void thunderbirdsDownloadDateIsTheLastResort() throws IOException {
+        String from = "From - Tue Dec 01 09:00:00 2026\n";
+        String dated = "Date: 3 Mar 2020 10:00:00 +0000\n" + MAIL;
+        String received = "Received: by a; 3 Mar 2020 10:00:05 +0000\n" + dated;
+        assertThat(read(file("box", from + received + from + dated + from + MAIL + FROM + received)))
+                .extracting(Read::date)
+                .containsExactly(
+                        "2020-03-03T10:00:05Z", "2020-03-03T10:00:00Z", "2026-12-01T09:00:00Z", "2025-06-12T10:00:00Z");
+    }
+
+    @Test
+    void unsupportedFormatsAreNamed() throws IOException {
+        file("1.partial.emlx", "17        \n" + MAIL + FROM);
+        Files.writeString(tree.resolve("2.MSG"), "\u00d0\u00cf\u0011\u00e0", StandardCharsets.ISO_8859_1);
+        try (var zip = new ZipOutputStream(Files.newOutputStream(tree.resolve("3.olm")))) {
+            zip.putNextEntry(new ZipEntry("Categories.xml"));
+            zip.putNextEntry(new ZipEntry("Local/"));
+        }
+        Files.copy(tree.resolve("3.olm"), tree.resolve("4.zip"));
+        file("text.msg", MAIL);
+        assertThat(read(tree)).hasSize(1);
+        assertThat(skipped)
+                .map(line -> line.split(" format is not supported; ")[0])
+                .containsExactly(
+                        "1.partial.emlx: Apple Mail's .emlx",
+                        "2.MSG: Outlook's .msg",
+                        "3.olm: Outlook for Mac's .olm",
+                        "4.zip: Outlook for Mac's .olm");
     }
 
     @Test
