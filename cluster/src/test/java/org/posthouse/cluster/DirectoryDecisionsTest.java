@@ -114,7 +114,8 @@ class DirectoryDecisionsTest {
                         1000,
                         "anna@example.org#2",
                         image.version() - 1,
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
         accepted(new Command.RemoveAlias("post@example.org"));
         accepted(new Command.RemoveUser("anna@example.org"));
         accepted(new Command.RemoveUser("bert@example.org"));
