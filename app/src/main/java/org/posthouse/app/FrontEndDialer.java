@@ -5,13 +5,15 @@ import java.net.ConnectException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -44,7 +46,13 @@ final class FrontEndDialer implements Dialer {
     /// One way out.
     ///
     /// @param from a public address; empty for the front end's own
-    private record Way(FrontEndExit exit, Optional<PublicAddress> from) {}
+    private record Way(FrontEndExit exit, Optional<PublicAddress> from) {
+        /// Rendezvous hashing: the same order on every node, whichever other ways come and go.
+        UUID rank(String queue) {
+            String source = from.map(PublicAddress::address).orElse(exit.name());
+            return UUID.nameUUIDFromBytes((source + " " + queue).getBytes(StandardCharsets.UTF_8));
+        }
+    }
 
     /// @param heard the front ends that this node knows of
     /// @param folder this node's
@@ -82,6 +90,11 @@ final class FrontEndDialer implements Dialer {
 
     @Override
     public Line open(InetSocketAddress to, Duration within) throws IOException {
+        return open(to, within, "");
+    }
+
+    @Override
+    public Line open(InetSocketAddress to, Duration within, String queue) throws IOException {
         ClusterImage now = image.get();
         if (!now.settings().sendsByFrontEnds()
                 || (to.getAddress().isLoopbackAddress() && !oneMachine)
@@ -89,7 +102,7 @@ final class FrontEndDialer implements Dialer {
             return DIRECT.open(to, within);
         }
         List<Way> ways = ways(now.frontEnds(), to.getAddress());
-        Collections.shuffle(ways);
+        ways.sort(Comparator.comparing(way -> way.rank(queue)));
         String trouble = "none is up, undrained and of this release"
                 + (now.frontEnds().addresses().isEmpty() ? "" : " that holds a public address");
         List<String> failures = new ArrayList<>();

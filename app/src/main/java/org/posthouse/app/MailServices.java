@@ -287,7 +287,7 @@ public final class MailServices {
             }
             var intake = new Submitter.Intake(
                     virtualServer, resource.context.store(), quotas, outgoing, resource::scanner, owners);
-            return new Submitter(resource.options, throttle, addresses(), intake);
+            return new Submitter(resource.options, throttle, addresses(), intake).checks(incoming);
         });
     }
 

@@ -1,5 +1,8 @@
 package org.posthouse.app;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +32,19 @@ final class NodeEgress {
                 setup.trial().isPresent());
         var _ = agent.thenAccept(started -> dialer.watch(started::closed));
         return new Egress(
-                (to, within) -> {
-                    if (!agent.isDone()) {
-                        throw new Dialer.NoWayException(setup.name() + " is still starting");
+                new Dialer() {
+                    @Override
+                    public Line open(InetSocketAddress to, Duration within) throws IOException {
+                        return open(to, within, "");
                     }
-                    return dialer.open(to, within);
+
+                    @Override
+                    public Line open(InetSocketAddress to, Duration within, String queue) throws IOException {
+                        if (!agent.isDone()) {
+                            throw new Dialer.NoWayException(setup.name() + " is still starting");
+                        }
+                        return dialer.open(to, within, queue);
+                    }
                 },
                 new HostPermits(node::keeper),
                 () -> node.number(MailProperty.OUTGOING_CONNECTIONS_MAX),

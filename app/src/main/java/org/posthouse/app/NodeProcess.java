@@ -215,7 +215,7 @@ public final class NodeProcess {
         new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
         providers.start(services);
         quarantines.start(services, mail.addresses(), scanners, own.resolve("notices"));
-        new ProbeService(setup, started, listen(), way, egress.dialer()).register(services);
+        new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
         certificates.register(services);
         var alerting = AlertChannels.orDirect(egress.dialer());

@@ -5,12 +5,18 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
 import org.posthouse.cluster.OutgoingMail;
+import org.posthouse.directory.OAuthClient;
+import org.posthouse.directory.OAuthCredentials;
 import org.posthouse.transport.WayOut;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +34,8 @@ public final class OutgoingWay implements Supplier<WayOut> {
     private final NodeSetup setup;
     private final Supplier<ClusterImage> image;
     private final Secrets secrets;
+    private final Map<String, OAuthClient> oauthClients = new ConcurrentHashMap<>(); // by encrypted credentials
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     OutgoingWay(NodeSetup setup, Supplier<ClusterImage> image, Secrets secrets) {
         this.secrets = secrets;
@@ -71,7 +79,11 @@ public final class OutgoingWay implements Supplier<WayOut> {
             mode = new WayOut.Mode.Kept();
         } else {
             InetSocketAddress relay = host(set.to());
-            mode = new WayOut.Mode.Relay(relay.getHostString(), relay.getPort(), !set.inClear(), login());
+            Optional<WayOut.Login> login = login();
+            if (set.inClear() && login.isPresent() && relay.getPort() != 465 && !warned.getAndSet(true)) {
+                LOG.warn("The password in {} is sent over unverified TLS; set outgoing-tls to verified", LOGIN);
+            }
+            mode = new WayOut.Mode.Relay(relay.getHostString(), relay.getPort(), !set.inClear(), login);
         }
         List<String> networks =
                 set.networks().isEmpty() ? List.of() : List.of(set.networks().split(","));
@@ -104,13 +116,26 @@ public final class OutgoingWay implements Supplier<WayOut> {
                     connector.name(),
                     connector.hosts().stream().map(OutgoingWay::host).toList(),
                     security,
-                    connector.user().isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(new WayOut.Login(connector.user(), secrets.password(connector))),
-                    connector.networks());
+                    connector.user().isEmpty() ? Optional.empty() : Optional.of(loginOf(connector)),
+                    connector.networks(),
+                    connector.effectiveLimits());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private WayOut.Login loginOf(Connector connector) throws IOException {
+        if (!connector.oauth()) {
+            return new WayOut.Login(connector.user(), secrets.password(connector));
+        }
+        OAuthClient client = oauthClients.get(connector.password());
+        if (client == null) {
+            OAuthCredentials credentials = OAuthCredentials.parse(secrets.password(connector));
+            oauthClients.keySet().retainAll(image.get().mailFlow().secrets().toList());
+            client = oauthClients.computeIfAbsent(
+                    connector.password(), _ -> new OAuthClient(credentials, InstantSource.system()));
+        }
+        return new WayOut.Login(connector.user(), "", Optional.of(client));
     }
 
     private static InetSocketAddress host(String withPort) {

@@ -11,15 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
+import org.posthouse.cluster.ConnectorLimits;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
+import org.posthouse.mailauth.DkimKey;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.MailCheck.Topic;
+import org.posthouse.transport.ConnectorCheck;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.PortInspection;
 import org.posthouse.transport.Probe;
@@ -30,10 +34,17 @@ import org.slf4j.LoggerFactory;
 
 /// What only a node can try for an operator: it has the passwords, and the ways that mail takes.
 ///
-/// Call `probe` with the field `do`: `connector` (fields `name` and `domain`), or `certificates`. Answers are JSON.
+/// Call `probe` with the field `do`: `connector` (fields `name` and `domain`), `connector-checks` (also `sender`,
+/// `recipient` and `send`), or `certificates`. Answers are JSON.
 ///
 /// @param listen the address on which this node's virtual servers listen
-public record ProbeService(NodeSetup setup, NodeAgent agent, String listen, OutgoingWay way, Dialer dialer)
+public record ProbeService(
+        NodeSetup setup,
+        NodeAgent agent,
+        String listen,
+        OutgoingWay way,
+        Dialer dialer,
+        Function<String, List<DkimKey>> keys)
         implements LinkService {
     private static final String KIND = "probe";
     private static final Logger LOG = LoggerFactory.getLogger(ProbeService.class);
@@ -77,12 +88,14 @@ public record ProbeService(NodeSetup setup, NodeAgent agent, String listen, Outg
         return Reports.JSON.writeValueAsBytes(
                 switch (head.field("do")) {
                     case "connector" -> steps(head.field("name"), head.field("domain"));
+                    case "connector-checks" -> connectorChecks(head);
                     case "certificates" -> encodedChains();
                     default -> throw new IOException("nothing is done as '" + head.field("do") + "'");
                 });
     }
 
-    private List<Probe.Step> steps(String name, String domain) throws IOException {
+    /// The way out with this connector for every domain; empty if a sample cluster may not take it.
+    private Optional<WayOut> through(String name) throws IOException {
         Connector connector = agent.linearizableImage(Duration.ofSeconds(5))
                 .mailFlow()
                 .connectors()
@@ -92,9 +105,29 @@ public record ProbeService(NodeSetup setup, NodeAgent agent, String listen, Outg
         }
         WayOut out = way.get();
         if (setup.trial().isPresent() && connector.hosts().isEmpty() && !(out.mode() instanceof WayOut.Mode.Direct)) {
-            return List.of(new Probe.Step(false, "a sample cluster tries no MX unless 'up' was given --deliver"));
+            return Optional.empty();
         }
-        return Probe.of(dialer, out.connectors(_ -> Optional.of(way.of(connector))), helo(), domain);
+        return Optional.of(out.connectors(_ -> Optional.of(way.of(connector))));
+    }
+
+    private List<Probe.Step> steps(String name, String domain) throws IOException {
+        return through(name)
+                .map(out -> Probe.of(dialer, out, helo(), domain))
+                .orElse(List.of(new Probe.Step(false, "a sample cluster tries no MX unless 'up' was given --deliver")));
+    }
+
+    private List<ConnectorCheck.Check> connectorChecks(Opening head) throws IOException {
+        var request = new ConnectorCheck.Request(
+                head.field("domain"),
+                head.field("sender"),
+                head.field("recipient"),
+                Boolean.parseBoolean(head.field("send")));
+        if (!ConnectorLimits.isPlainAddress(request.sender()) || !ConnectorLimits.isPlainAddress(request.recipient())) {
+            throw new IOException("invalid sender or recipient");
+        }
+        return through(head.field("name"))
+                .map(out -> ConnectorCheck.run(dialer, out, helo(), keys, request))
+                .orElse(List.of());
     }
 
     private List<byte[]> encodedChains() {
@@ -117,6 +150,25 @@ public record ProbeService(NodeSetup setup, NodeAgent agent, String listen, Outg
     /// Has a node go the way of a connector to a domain.
     public static List<Probe.Step> test(Link node, String connector, String domain) throws IOException {
         return List.of(ask(node, Map.of("do", "connector", "name", connector, "domain", domain), Probe.Step[].class));
+    }
+
+    /// Has a node check what a connector's server accepts. Needs [ClusterImage#NEIGHBOURS_LEVEL].
+    public static List<ConnectorCheck.Check> check(Link node, String connector, ConnectorCheck.Request request)
+            throws IOException {
+        Map<String, String> fields = Map.of(
+                "do",
+                "connector-checks",
+                "name",
+                connector,
+                "domain",
+                request.domain(),
+                "sender",
+                request.sender(),
+                "recipient",
+                request.recipient(),
+                "send",
+                Boolean.toString(request.send()));
+        return List.of(ask(node, fields, ConnectorCheck.Check[].class));
     }
 
     /// The certificates that other servers are shown, as a node finds them.

@@ -1,6 +1,7 @@
 package org.posthouse.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -10,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,6 +122,28 @@ class FrontEndDialerTest {
         assertThat(way()).isEqualTo("waits");
         heard.clear();
         assertThat(way()).isEqualTo("waits");
+    }
+
+    private String firstChoice(String queue, String server) {
+        asked.clear();
+        Dialer dialer = new FrontEndDialer(() -> image, () -> heard, folder, oneMachine);
+        assertThatThrownBy(() -> dialer.open(new InetSocketAddress(server, 25), Duration.ofMinutes(1), queue))
+                .hasMessageContaining("from front end");
+        return asked.getFirst();
+    }
+
+    @Test
+    void aQueueKeepsItsSourceAddressAndQueuesSpreadOverAll() {
+        byFrontEnds();
+        List.of("f1", "f2", "f3").forEach(name -> hear(name, true));
+        Set<String> used = new TreeSet<>();
+        for (int i = 0; i < 30; i++) {
+            String first = firstChoice("vs" + i, "127.0.0.2");
+            Collections.rotate(heard, 1);
+            assertThat(firstChoice("vs" + i, "127.0.0.3")).isEqualTo(first);
+            used.add(first);
+        }
+        assertThat(used).hasSize(3);
     }
 
     @Test

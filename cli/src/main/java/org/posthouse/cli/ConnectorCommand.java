@@ -1,6 +1,7 @@
 package org.posthouse.cli;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,13 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
 import org.posthouse.cluster.Connector.Kind;
 import org.posthouse.cluster.Connector.Tls;
+import org.posthouse.cluster.ConnectorLimits;
 import org.posthouse.cluster.MailFlowCommand;
+import org.posthouse.cluster.RelayProvider;
+import org.posthouse.directory.Addresses;
+import org.posthouse.directory.OAuthCredentials;
+import org.posthouse.transport.ConnectorCheck;
+import org.posthouse.transport.ConnectorCheck.Check;
 import org.posthouse.transport.Probe;
 import org.posthouse.wire.LogText;
 import picocli.CommandLine.Command;
@@ -33,6 +40,19 @@ import picocli.CommandLine.Parameters;
         description = "Manage smart hosts, partners that must use TLS, and migration routes.")
 final class ConnectorCommand extends OperatorCommand {
     private static final String BETWEEN = "[,;\\s]+";
+
+    /// The values of `--tls`. `required` is the older word for `unverified`.
+    enum TlsWord {
+        OFFERED,
+        UNVERIFIED,
+        REQUIRED,
+        VERIFIED,
+        IMPLICIT;
+
+        Tls tls() {
+            return this == UNVERIFIED ? Tls.REQUIRED : Tls.valueOf(name());
+        }
+    }
 
     /// What `add` is told.
     static final class Wanted {
@@ -55,9 +75,10 @@ final class ConnectorCommand extends OperatorCommand {
         @Option(
                 names = "--tls",
                 paramLabel = "HOW",
-                description = "offered, required (any certificate), verified, or implicit (default: verified;"
+                description = "offered, unverified (TLS with any certificate; formerly required), verified, or"
+                        + " implicit (default: verified;"
                         + " implicit on port 465; offered for --migration and for MX delivery without --partner).")
-        private Optional<Tls> tls = Optional.empty();
+        private Optional<TlsWord> tls = Optional.empty();
 
         @Option(
                 names = "--user",
@@ -85,29 +106,100 @@ final class ConnectorCommand extends OperatorCommand {
                         + " old server's skips the incoming checks. Neither may relay.")
         private List<String> from = new ArrayList<>();
 
+        @Option(
+                names = "--oauth",
+                paramLabel = "FILE",
+                description = "Log in as --user by OAuth. A JSON file: a Google service account's key, or tenant,"
+                        + " client_id and client_secret for Microsoft 365.")
+        private Optional<Path> oauth = Optional.empty();
+
+        @Option(
+                names = "--provider",
+                paramLabel = "PROVIDER",
+                description = "Use the host and limits of ses, microsoft, google, sendgrid, mailgun, postmark, brevo"
+                        + " or mailjet (default: recognised from --host).")
+        private Optional<RelayProvider> provider = Optional.empty();
+
+        @Option(
+                names = "--dkim",
+                paramLabel = "COUNT",
+                description = "How many DKIM signatures a message may carry: all, one or none.")
+        private Optional<ConnectorLimits.Signatures> dkim = Optional.empty();
+
+        @Option(
+                names = "--empty-sender",
+                paramLabel = "SENDER",
+                description = "The envelope sender of bounces and automatic replies: keep (empty), from (their From"
+                        + " address), or an address.")
+        private Optional<String> emptySender = Optional.empty();
+
+        @Option(
+                names = "--recipients-max",
+                paramLabel = "N",
+                description = "Recipients per transaction, 1 to 100; a message with more is sent in several.")
+        private Optional<Integer> recipientsMax = Optional.empty();
+
         /// @param password encrypted
         /// @throws IllegalArgumentException if something is typed wrong
         Connector connector(ClusterImage image, String password) {
             Kind kind = kind();
-            int usualPort = tls.equals(Optional.of(Tls.IMPLICIT)) ? 465 : user.isEmpty() ? 25 : 587;
-            List<HostNames.Server> servers = each(hosts, host -> HostNames.server(host, usualPort));
+            if (oauth.isPresent() && user.isEmpty()) {
+                throw new IllegalArgumentException("--oauth needs --user, the mailbox to log in as");
+            }
+            int usualPort =
+                    tls.equals(Optional.of(TlsWord.IMPLICIT)) ? 465 : user.isEmpty() && provider.isEmpty() ? 25 : 587;
+            List<HostNames.Server> servers = each(hosts(), host -> HostNames.server(host, usualPort));
+            List<String> addresses =
+                    servers.stream().map(HostNames.Server::address).toList();
             return new Connector(
                     name.toLowerCase(Locale.ROOT),
                     kind,
                     domains(image),
-                    servers.stream().map(HostNames.Server::address).toList(),
+                    addresses,
                     tls(servers),
                     user,
                     password,
                     each(networks, HostNames::network),
-                    each(from, HostNames::network));
+                    each(from, HostNames::network),
+                    oauth.isPresent(),
+                    limits(RelayProvider.limitsOf(addresses)));
+        }
+
+        private List<String> hosts() {
+            if (!hosts.isEmpty() || provider.isEmpty()) {
+                return hosts;
+            }
+            return List.of(provider.get()
+                    .host()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "name your region's --host, such as email-smtp.eu-west-1.amazonaws.com")));
+        }
+
+        /// Empty unless they differ from what the hosts imply.
+        private Optional<ConnectorLimits> limits(ConnectorLimits implied) {
+            ConnectorLimits preset = provider.map(RelayProvider::limits).orElse(implied);
+            ConnectorLimits limits = new ConnectorLimits(
+                    dkim.orElse(preset.dkim()),
+                    emptySender
+                            .map(typed -> typed.contains("@") ? address(typed) : typed.toLowerCase(Locale.ROOT))
+                            .orElse(preset.emptySender()),
+                    recipientsMax.orElse(preset.recipientsMax()));
+            return limits.equals(implied) ? Optional.empty() : Optional.of(limits);
+        }
+
+        /// The password or the OAuth credentials; `""` without a login.
+        private String secret() throws IOException {
+            if (oauth.isPresent()) {
+                return OAuthCredentials.read(oauth.get()).json();
+            }
+            return user.isEmpty() ? "" : UserCommand.askPassword();
         }
 
         private Kind kind() {
             if (partner && migration) {
                 throw new IllegalArgumentException("a connector is for a --partner or for a --migration, not for both");
             }
-            if (domains.isEmpty() && (migration || (hosts.isEmpty() && tls.isEmpty() && networks.isEmpty()))) {
+            if (domains.isEmpty() && (migration || (hosts().isEmpty() && tls.isEmpty() && networks.isEmpty()))) {
                 throw new IllegalArgumentException("say for which --domain it is, and to which --host its mail goes");
             }
             return partner ? Kind.PARTNER : migration ? Kind.MIGRATION : Kind.SEND;
@@ -131,9 +223,10 @@ final class ConnectorCommand extends OperatorCommand {
         private Tls tls(List<HostNames.Server> servers) {
             if (servers.stream().noneMatch(HostNames.Server::implicitTls)) {
                 boolean proven = partner || !user.isEmpty() || !(migration || servers.isEmpty());
-                return tls.orElse(proven ? Tls.VERIFIED : Tls.OFFERED);
+                return tls.map(TlsWord::tls).orElse(proven ? Tls.VERIFIED : Tls.OFFERED);
             }
-            if (tls.orElse(Tls.IMPLICIT) != Tls.IMPLICIT || !servers.stream().allMatch(HostNames.Server::implicitTls)) {
+            if (tls.orElse(TlsWord.IMPLICIT) != TlsWord.IMPLICIT
+                    || !servers.stream().allMatch(HostNames.Server::implicitTls)) {
                 throw new IllegalArgumentException(
                         "port 465 and smtps:// mean '--tls implicit', for all hosts of a connector");
             }
@@ -158,8 +251,13 @@ final class ConnectorCommand extends OperatorCommand {
             String tls,
             String user,
             List<String> networks,
-            List<String> from) {
+            List<String> from,
+            boolean oauth,
+            String dkim,
+            String emptySender,
+            int recipientsMax) {
         static Shown of(Connector one) {
+            ConnectorLimits limits = one.effectiveLimits();
             return new Shown(
                     one.name(),
                     one.kind().text(),
@@ -168,7 +266,11 @@ final class ConnectorCommand extends OperatorCommand {
                     one.tls().text(),
                     one.user(),
                     one.networks(),
-                    one.from());
+                    one.from(),
+                    one.oauth(),
+                    limits.dkim().text(),
+                    limits.emptySender(),
+                    limits.recipientsMax());
         }
     }
 
@@ -185,7 +287,10 @@ final class ConnectorCommand extends OperatorCommand {
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             ClusterImage image = control.image();
             Connector connector = wanted.connector(image, ""); // mistakes are told before a password is asked for
-            String password = connector.user().isEmpty() ? "" : UserCommand.askPassword();
+            if (connector.level() == ClusterImage.NEIGHBOURS_LEVEL) {
+                requireUpgraded(image, "a connector with OAuth or limits");
+            }
+            String password = wanted.secret();
             if (password.chars().anyMatch(Character::isISOControl)) {
                 throw new IOException("a password is one line of text");
             }
@@ -196,7 +301,11 @@ final class ConnectorCommand extends OperatorCommand {
             return done(
                     json,
                     control.submit(new MailFlowCommand.AddConnector(connector, replace))
-                            .message());
+                                    .message()
+                            + connector
+                                    .warning()
+                                    .map(risk -> ". Warning: " + risk)
+                                    .orElse(""));
         }
     }
 
@@ -220,14 +329,72 @@ final class ConnectorCommand extends OperatorCommand {
         return say(table);
     }
 
-    /// @param ok whether some server would be given mail
-    record Tested(String connector, boolean ok, List<Probe.Step> servers) {}
+    /// The addresses that `test` uses.
+    static final class TestMail {
+        @Option(
+                names = "--to",
+                paramLabel = "ADDRESS",
+                description = "Send a test message and a test notification to this address.")
+        private Optional<String> to = Optional.empty();
+
+        @Option(
+                names = "--sender",
+                paramLabel = "ADDRESS",
+                description = "The sender to test (default: the login if it is a local address, else postmaster).")
+        private Optional<String> sender = Optional.empty();
+
+        /// Empty if this cluster cannot run the checks.
+        Optional<ConnectorCheck.Request> request(ClusterImage image, Connector connector, String domain)
+                throws IOException {
+            Stream<String> usual = Stream.concat(
+                    Stream.of(connector.user()),
+                    image.directory().domains().keySet().stream()
+                            .map(own -> Addresses.withAsciiDomain("postmaster@" + own)));
+            Optional<String> from = sender.map(typed -> Stream.of(address(typed)))
+                    .orElse(usual)
+                    .filter(ConnectorLimits::isPlainAddress)
+                    .filter(each -> HostNames.own(image, Addresses.domain(each)).isPresent())
+                    .findFirst();
+            if (to.isPresent() || sender.isPresent()) {
+                requireUpgraded(image, "a test with --to or --sender");
+                if (from.isEmpty()) {
+                    throw new IllegalArgumentException("--sender must be in one of the cluster's domains");
+                }
+            }
+            return from.filter(_ -> image.featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL)
+                    .map(each -> {
+                        String guess = domain.startsWith("*") ? each : "postmaster@" + domain;
+                        return new ConnectorCheck.Request(
+                                domain, each, to.map(ConnectorCommand::address).orElse(guess), to.isPresent());
+                    });
+        }
+    }
+
+    private static String address(String typed) {
+        String bare = typed.strip().replaceFirst("^<(.*)>$", "$1");
+        int at = bare.lastIndexOf('@') + 1;
+        String address = at == 0 ? bare : bare.substring(0, at) + HostNames.ascii(bare.substring(at));
+        if (!ConnectorLimits.isPlainAddress(address)) {
+            throw new IllegalArgumentException(LogText.quoted(typed) + " is not a mail address in ASCII");
+        }
+        return address;
+    }
+
+    /// Nodes of an earlier release could not read the request.
+    private static void requireUpgraded(ClusterImage image, String what) throws IOException {
+        if (image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
+            throw new IOException(what + " needs this release on all nodes, then 'posthouse upgrade --finish'");
+        }
+    }
+
+    /// @param ok whether some server would be given mail, and no check failed
+    record Tested(String connector, boolean ok, List<Probe.Step> servers, List<Check> checks) {}
 
     @Command(
             name = "test",
             mixinStandardHelpOptions = true,
-            description = "Test the connection, TLS and login without sending mail. Exit status 1 if no server is"
-                    + " usable.")
+            description = "Test the connection, TLS, login and senders; no mail is sent without --to. Exit status 1"
+                    + " if no server is usable or a check fails.")
     int test(
             @Mixin DirOption dir,
             @Mixin JsonOption json,
@@ -237,10 +404,12 @@ final class ConnectorCommand extends OperatorCommand {
                             paramLabel = "DOMAIN",
                             description = "The domain whose MX to test, if the connector has no host (default: its"
                                     + " first).")
-                    Optional<String> domain)
+                    Optional<String> domain,
+            @Mixin TestMail mail)
             throws IOException {
         try (ClusterControl control = ClusterControl.open(dir.open())) {
-            Map<String, Connector> all = control.image().mailFlow().connectors();
+            ClusterImage image = control.image();
+            Map<String, Connector> all = image.mailFlow().connectors();
             Connector connector = all.get(name.toLowerCase(Locale.ROOT));
             if (connector == null) {
                 throw new IOException("no connector " + name + "; there are " + all.keySet());
@@ -249,12 +418,23 @@ final class ConnectorCommand extends OperatorCommand {
             if (connector.hosts().isEmpty() && to.startsWith("*")) {
                 throw wrong("say whose MX to try: --domain DOMAIN");
             }
+            Optional<ConnectorCheck.Request> request = mail.request(image, connector, to);
             List<Probe.Step> steps = control.call(node -> ProbeService.test(node, connector.name(), to));
             boolean ok = steps.stream().anyMatch(Probe.Step::ok);
+            List<Check> checks = new ArrayList<>();
+            if (ok && request.isPresent()) {
+                checks.addAll(control.call(node -> ProbeService.check(node, connector.name(), request.get())));
+                ok = checks.stream().noneMatch(check -> check.result().equals(Check.FAILED));
+            }
+            connector.warning().ifPresent(risk -> checks.add(new Check(Check.WARNING, risk)));
             if (json.wanted()) {
-                sayJson(new Tested(connector.name(), ok, steps));
+                sayJson(new Tested(connector.name(), ok, steps, checks));
             } else {
                 steps.forEach(step -> say((step.ok() ? "ok      " : "failed  ") + LogText.plain(step.text())));
+                checks.forEach(check -> say("%-8s%s".formatted(check.result(), LogText.plain(check.text()))));
+                if (ok && mail.to.isEmpty()) {
+                    say("No mail was sent. To test signatures and the recipient limit too, add --to ADDRESS.");
+                }
             }
             return ok ? 0 : 1;
         }

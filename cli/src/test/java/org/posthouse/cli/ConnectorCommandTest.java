@@ -3,6 +3,7 @@ package org.posthouse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,13 +13,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.app.HostNames;
 import org.posthouse.app.MailServices;
+import org.posthouse.app.Reports;
 import org.posthouse.cluster.Change;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Connector;
 import org.posthouse.cluster.Coordinator;
 import org.posthouse.cluster.Decision;
 import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.MailFlow;
 import org.posthouse.cluster.MailFlowCommand;
+import org.posthouse.cluster.MailFlowEvent;
 import picocli.CommandLine;
 
 /// From what an operator types to what the cluster says to it.
@@ -63,6 +67,17 @@ class ConnectorCommandTest {
             c --domain far..example | is no domain
             c --domain straße.example | with xn--
             c --domain far.example --network 10.0.0.0/33 | neither an address nor a network
+            c --provider SES | your region's --host
+            c --provider GOOGLE --oauth key.json | --oauth needs --user
+            c --host a.example --recipients-max 0 | from 1 to 100
+            c --host a.example --empty-sender nobody | keep, from, or an address
+            c --host a.example --empty-sender a>b@example.org | not a mail address
+            c --host a.example --empty-sender <B@Bücher.example> | B@xn--bcher-kva.example replaces the empty sender
+            c --host a.example --tls UNVERIFIED | (TLS required but unverified)
+            c --host a.example --tls REQUIRED | (TLS required but unverified)
+            c --host Email-SMTP.eu-west-1.amazonaws.com | DKIM signatures: none, the From address replaces
+            c --host a.example --provider SES --dkim ONE --empty-sender KEEP | one, recipients per message: 50)
+            c --provider MICROSOFT --user me --oauth app.json | smtp.office365.com:587 (TLS verified, as me by OAuth
             C --host SMTP://A.Example.:587/ | c: mail for all other domains goes to a.example:587 (TLS verified)
             c --host a.example,b.example --user me | a.example:587, b.example:587 (TLS verified, as me)
             c --host smtps://a.example | a.example:465 (TLS implicit)
@@ -73,6 +88,17 @@ class ConnectorCommandTest {
             """)
     void whatIsTypedWorksOrIsExplained(String typed, String said) {
         assertThat(add(typed)).contains(said).doesNotContain("sesame");
+    }
+
+    @Test
+    void onlyNewOptionsAreStoredAndNeedTheNewLevel() throws IOException {
+        add("old --host email-smtp.eu-west-1.amazonaws.com --tls UNVERIFIED");
+        add("new --domain far.example --dkim ONE");
+        Connector old = image.mailFlow().connectors().get("old");
+        assertThat(Reports.JSON.writeValueAsString(old)).doesNotContain("oauth", "limits", "level");
+        assertThat(new MailFlowEvent.ConnectorPut(old).level()).isEqualTo(MailFlow.LEVEL);
+        assertThat(new MailFlowEvent.ConnectorPut(image.mailFlow().connectors().get("new")).level())
+                .isEqualTo(ClusterImage.NEIGHBOURS_LEVEL);
     }
 
     @Test

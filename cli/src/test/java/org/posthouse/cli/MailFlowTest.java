@@ -44,6 +44,7 @@ import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.ScriptedServer.Mail;
 import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.TokenEndpoint;
 import org.posthouse.testkit.Wait;
 import org.posthouse.transport.PortInspection;
 import org.posthouse.wire.TlsIdentity;
@@ -91,6 +92,8 @@ class MailFlowTest {
             OutgoingWay.write(cluster.outgoing(), Optional.of("127.0.0.1:" + old.port()));
             smartHost(provider);
             rotation(provider, names);
+            oauthAndLimits(provider);
+            submittedHeader(provider);
             migration(old);
             partner();
             var noBackup = new MailCheck(MailCheck.Topic.BACKUP, "cluster", Rule.Outcome.BROKEN, "it has no backup");
@@ -102,7 +105,7 @@ class MailFlowTest {
                     .filteredOn(check -> !check.equals(noBackup))
                     .hasSize(5) // three of the front end, two of the virtual server
                     .allMatch(check -> check.topic() == MailCheck.Topic.RELAY && check.outcome() == Rule.Outcome.KEPT);
-            assertThat(control.image().toString()).doesNotContain(PASSWORD);
+            assertThat(control.image().toString()).doesNotContain(PASSWORD, "PRIVATE KEY");
         }
     }
 
@@ -129,11 +132,18 @@ class MailFlowTest {
     }
 
     private static String asProvider(String line) {
+        if (line.startsWith("MAIL FROM:<banned@")) {
+            return "501 Invalid MAIL FROM address provided";
+        }
         if (line.startsWith("AUTH PLAIN ")) {
             String given = new String(Base64.getDecoder().decode(line.substring(11)), StandardCharsets.UTF_8);
             return given.equals("\0firm\0" + PASSWORD) ? "235 welcome" : "535 wrong";
         }
-        return line.startsWith("EHLO") ? "250-provider.example|250-STARTTLS|250 AUTH PLAIN" : null;
+        if (line.startsWith("AUTH XOAUTH2 ")) {
+            String given = new String(Base64.getDecoder().decode(line.substring(13)), StandardCharsets.UTF_8);
+            return given.equals("user=" + USER + "\1auth=Bearer token-1\1\1") ? "235 welcome" : "535 wrong";
+        }
+        return line.startsWith("EHLO") ? "250-provider.example|250-STARTTLS|250 AUTH PLAIN XOAUTH2" : null;
     }
 
     private void smartHost(ScriptedServer provider) {
@@ -155,6 +165,41 @@ class MailFlowTest {
         assertThat(posthouse(0, "connector list --json"))
                 .contains("\"user\" : \"firm\"")
                 .doesNotContain("password");
+    }
+
+    private void oauthAndLimits(ScriptedServer provider) throws Exception {
+        try (TokenEndpoint endpoint = new TokenEndpoint()) {
+            Path key = Files.writeString(folder.resolve("key.json"), endpoint.serviceAccount());
+            String add = "connector add provider --replace --tls unverified --provider ses --dkim one --user " + USER
+                    + " --oauth " + key + " --host 127.0.0.1:" + provider.port();
+            assertThat(posthouse(0, add + " --empty-sender banned@example.org"))
+                    .contains("Warning: the token is sent without verifying");
+            assertThat(posthouse(1, "connector test provider"))
+                    .contains("failed  rejects bounces", "warning the token");
+            assertThat(posthouse(1, "connector test provider --to eve@far.example --json"))
+                    .contains(
+                            "accepts a test message from <" + USER,
+                            "rejects a test notification",
+                            "accepts 50 recipients");
+            assertThat(selectors(provider)).hasSize(1);
+            assertThat(endpoint.requests()).hasSize(1);
+            assertThat(posthouse(0, "connector list --json"))
+                    .contains("\"oauth\" : true")
+                    .doesNotContain("PRIVATE");
+        }
+    }
+
+    private void submittedHeader(ScriptedServer provider) throws Exception {
+        try (SmtpClient client = client(ports().submission())) {
+            client.login(USER, "secret");
+            assertThat(send(client, USER, "eve@far.example", provider).text())
+                    .contains("Received: from localhost (authenticated user)", "Message-ID: <4711@")
+                    .doesNotContain("[127.");
+            posthouse(0, "settings set hide-client-address off");
+            Wait.until(
+                    "the address in Received",
+                    () -> send(client, USER, "eve@far.example", provider).text().contains("([127.0.0.1])"));
+        }
     }
 
     private void rotation(ScriptedServer provider, ScriptedNames names) throws Exception {
@@ -198,7 +243,10 @@ class MailFlowTest {
             Mail passed = send(client, "eve@far.example", "bert@example.org", old);
             assertThat(passed.sender()).isEqualTo("eve@far.example");
             assertThat(passed.recipients()).containsExactly("bert@example.org");
-            assertThat(passed.text()).as("a stranger wrote it").doesNotContain("DKIM-Signature:");
+            assertThat(passed.text())
+                    .as("a stranger wrote it")
+                    .doesNotContain("DKIM-Signature:")
+                    .contains("([127.0.0.1])", "Message-ID: 4711\r\n");
         }
         for (String refused : List.of("bob@far.example", "bob%far.example@example.org", "nobody@example.org")) {
             assertThat(refusal("eve@far.example", refused)).contains(": 55");
@@ -233,7 +281,8 @@ class MailFlowTest {
     }
 
     private static byte[] text() {
-        return ("From: " + USER + "\r\n\r\n" + UUID.randomUUID() + "\r\n").getBytes(StandardCharsets.UTF_8);
+        return ("Message-ID: 4711\r\nFrom: " + USER + "\r\n\r\n" + UUID.randomUUID() + "\r\n")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private SampleCluster.ClientPorts ports() {

@@ -41,7 +41,8 @@ public record ClusterSettings(
                     new MailPropertySet(MailProperty.OUTGOING_FROM.word(), Optional.of(FRONT_ENDS)))
             .with(new MailPropertySet(MailProperty.SCAN_ON_ENCRYPTED.word(), Optional.of("refuse")))
             .with(new MailPropertySet(MailProperty.SCAN_ON_TOO_DEEP.word(), Optional.of("refuse")))
-            .with(new MailPropertySet(MailProperty.SCAN_ON_INCOMPLETE.word(), Optional.of("refuse")));
+            .with(new MailPropertySet(MailProperty.SCAN_ON_INCOMPLETE.word(), Optional.of("refuse")))
+            .with(new MailPropertySet(MailProperty.HIDE_CLIENT_ADDRESS.word(), Optional.of("on")));
 
     private static final String VALIDATE_EVERY = "validate-every";
     private static final String VENDOR = "vendor";
@@ -200,6 +201,9 @@ public record ClusterSettings(
             }
             ClusterSettings changed = image.settings().with(command.property(), command.value());
             String what = command.property() + " is now " + (command.value().isEmpty() ? "empty" : command.value());
+            if (command.property().equals(OUTGOING_TLS) && changed.outgoing().inClear()) {
+                what += ". Warning: a password in relay-login is sent without verifying the relay's certificate";
+            }
             return changed.equals(image.settings())
                     ? new Decision(List.of(), Reply.done(what))
                     : Coordinator.decided(

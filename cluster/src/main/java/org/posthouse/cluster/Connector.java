@@ -3,6 +3,7 @@ package org.posthouse.cluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -14,6 +15,8 @@ import java.util.regex.Pattern;
 /// @param password encrypted with a key that only nodes have; `""` for none
 /// @param networks that are not of the Internet, and in which these domains' MX may be all the same
 /// @param from networks that the other side sends from: a partner from no others, if any are named
+/// @param oauth whether `password` holds OAuth credentials
+/// @param limits empty for those that follow from the hosts
 public record Connector(
         String name,
         Kind kind,
@@ -23,7 +26,9 @@ public record Connector(
         String user,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String password,
         List<String> networks,
-        List<String> from) {
+        List<String> from,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean oauth,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ConnectorLimits> limits) {
     /// Among [#domains]: each one that no other connector names.
     public static final String ALL = "*";
 
@@ -66,6 +71,39 @@ public record Connector(
 
     public Connector {
         password = password == null ? "" : password;
+        limits = Objects.requireNonNullElse(limits, Optional.empty());
+    }
+
+    /// Without OAuth or limits of its own.
+    public Connector(
+            String name,
+            Kind kind,
+            List<String> domains,
+            List<String> hosts,
+            Tls tls,
+            String user,
+            String password,
+            List<String> networks,
+            List<String> from) {
+        this(name, kind, domains, hosts, tls, user, password, networks, from, false, Optional.empty());
+    }
+
+    /// The limits that apply.
+    public ConnectorLimits effectiveLimits() {
+        return limits.orElseGet(() -> RelayProvider.limitsOf(hosts));
+    }
+
+    /// The feature level at which it can be read.
+    public int level() {
+        return oauth || limits.isPresent() ? ClusterImage.NEIGHBOURS_LEVEL : MailFlow.LEVEL;
+    }
+
+    /// A risk that operators should know of.
+    public Optional<String> warning() {
+        return user.isEmpty() || tls != Tls.REQUIRED
+                ? Optional.empty()
+                : Optional.of("the " + (oauth ? "token" : "password") + " is sent without verifying the server's"
+                        + " certificate, so an impostor could read it; use '--tls verified'");
     }
 
     /// Why there can be no such connector, whatever others there are; `""` if there can.
@@ -81,6 +119,7 @@ public record Connector(
                 .or(() -> malformed(networks, OutgoingMail.NETWORKS, "network"))
                 .or(() -> malformed(from, OutgoingMail.NETWORKS, "network"))
                 .or(() -> malformed(List.of(user), USER, "user name"))
+                .or(() -> limits.flatMap(ConnectorLimits::objection))
                 .orElseGet(this::contradiction);
     }
 
@@ -99,7 +138,7 @@ public record Connector(
             return "a log-in and implicit TLS are for a server that the connector names (--host)";
         }
         if (tls == Tls.OFFERED && (!user.isEmpty() || kind == Kind.PARTNER)) {
-            return "passwords and a partner's mail are never sent in clear; '--tls required' takes any certificate";
+            return "passwords and a partner's mail are never sent in clear; '--tls unverified' takes any certificate";
         }
         return switch (kind) {
             case SEND ->
@@ -116,7 +155,8 @@ public record Connector(
     public String summary() {
         String which = domains.contains(ALL) ? "all other domains" : String.join(", ", domains);
         String way = " goes to " + (hosts.isEmpty() ? "the MX" : String.join(", ", hosts)) + " (TLS " + tls.text()
-                + (user.isEmpty() ? "" : ", as " + user) + ")";
+                + (tls == Tls.REQUIRED ? " but unverified" : "") + (user.isEmpty() ? "" : ", as " + user)
+                + (oauth ? " by OAuth" : "") + effectiveLimits().summary() + ")";
         return switch (kind) {
             case SEND -> "mail for " + which + way;
             case PARTNER ->

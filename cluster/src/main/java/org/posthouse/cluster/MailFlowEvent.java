@@ -30,7 +30,8 @@ public sealed interface MailFlowEvent extends Event.Family {
     @Override
     default int level() {
         return switch (this) {
-            case ConnectorPut _, ConnectorRemoved _, DomainKeysSet _, SrsSecretSet _ -> MailFlow.LEVEL;
+            case ConnectorPut(Connector put) -> put.level();
+            case ConnectorRemoved _, DomainKeysSet _, SrsSecretSet _ -> MailFlow.LEVEL;
         };
     }
 

@@ -156,6 +156,10 @@ public enum MailProperty {
             "1024",
             SettingType.word("a number from 0 to 999999", "0|[1-9]\\d{0,5}"),
             "How much log each replica keeps for one that is absent."),
+    HIDE_CLIENT_ADDRESS(
+            "off",
+            SettingType.ON_OFF,
+            "Whether Received omits the IP address and HELO name of users. A new cluster is created with on."),
     ;
 
     /// The feature level at which these can be read.

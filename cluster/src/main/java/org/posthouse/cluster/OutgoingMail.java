@@ -61,8 +61,9 @@ public record OutgoingMail(String to, boolean inClear, String networks) {
     }
 
     OutgoingMail tls(String value) {
-        if (!value.equals("required") && !value.equals("offered")) {
-            throw new IllegalArgumentException("TLS to a relay is required, or used when offered, not '" + value + "'");
+        if (!value.matches("verified|required|offered")) {
+            throw new IllegalArgumentException("TLS to a relay is verified (or required, which is the same) or offered,"
+                    + " not '" + value + "'; for TLS with any certificate use 'connector add --tls unverified'");
         }
         return new OutgoingMail(to, value.equals("offered"), networks);
     }

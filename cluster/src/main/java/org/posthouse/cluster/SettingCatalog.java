@@ -31,7 +31,7 @@ public final class SettingCatalog {
                             new Setting(
                                     "outgoing-tls",
                                     "required",
-                                    "required or offered",
+                                    "verified (shown as required) or offered",
                                     "Whether the relay must encrypt and prove its name."),
                             new Setting(
                                     "outgoing-networks",

@@ -67,6 +67,8 @@ class ClusterSettingsTest {
         "outgoing, '', ''",
         "outgoing-tls, offered, outgoing-tls=offered",
         "outgoing-tls, no, ''",
+        "outgoing-tls, verified, outgoing-tls=required",
+        "outgoing-tls, unverified, ''",
         "outgoing-networks, '10.1.0.0/16, fd00::/8', 'outgoing-networks=10.1.0.0/16,fd00::/8'",
         "outgoing-networks, office, ''",
         "name-servers, '127.0.0.1 ::1, [FD00::2]:54', 'name-servers=127.0.0.1:53,[::1]:53,[fd00::2]:54'",

@@ -8,8 +8,8 @@ import java.util.List;
 ///
 /// An address without brackets ends a name that stands before it; where brackets follow, it was a part of the name.
 final class AddressReader {
-    private static final String NO_HOST = "MISSING_DOMAIN";
-    private static final String NO_MAILBOX = "MISSING_MAILBOX";
+    static final String NO_HOST = "MISSING_DOMAIN";
+    static final String NO_MAILBOX = "MISSING_MAILBOX";
     private static final int ADDRESSES_MAX = 10_000;
     private static final String CLOSING = ">])'";
 

@@ -23,6 +23,14 @@ public final class Refusals {
         }
     }
 
+    /// Exchange Online's answer for an unknown address. In RFC 3463 its code means "no answer from host".
+    public static final Refusal NO_SUCH_RECIPIENT = new Refusal(
+            "Microsoft 365",
+            "550 5.4.1 Recipient address rejected: Access denied",
+            "^550 5\\.4\\.1 .*recipient address(es)? rejected",
+            "There is no such address.",
+            "If it is spelled correctly, the recipient's administrator must add it to their directory.");
+
     /// The first that fits counts. Gmail gives some codes a meaning of its own, and marks its answers with `gsmtp`.
     public static final List<Refusal> ALL = List.of(
             new Refusal(
@@ -67,6 +75,13 @@ public final class Refusals {
                     code("509"),
                     "The message fails DMARC, and its domain wants such mail refused.",
                     "Publish the domain's SPF and DKIM records." + CHECK),
+            NO_SUCH_RECIPIENT,
+            new Refusal(
+                    "Amazon SES",
+                    "554 Transaction failed: Duplicate header 'DKIM-Signature'",
+                    "duplicate header.{0,3}DKIM-Signature",
+                    "The smart host does not accept a message with several DKIM signatures.",
+                    "Set the connector's --dkim to one or none, or use --provider ses."),
             new Refusal(
                     "Outlook.com",
                     "550 5.7.1 (S3150)",

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.posthouse.login.AccessLog;
+import org.posthouse.mail.HeaderRepair;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.wire.DotReader;
 import org.slf4j.Logger;
@@ -111,6 +112,12 @@ final class DataCommand {
                 : _ -> "";
         HeaderFilter filter = new HeaderFilter(
                 sink, session.role() == SmtpRole.SUBMISSION ? NOT_SUBMITTED : Set.of(SCAN_FIELD), missing);
+        if (session.role() == SmtpRole.SUBMISSION) {
+            filter.repairWith(new HeaderRepair(
+                    envelope.received(),
+                    envelope.deliveryId(),
+                    session.options().hostName()));
+        }
         DotReader content = new DotReader(session.in());
         MessageDigest sha256 = Likeness.sha256();
         long most = session.options().sizeBytesMax();

@@ -4,9 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.posthouse.mail.HeaderRepair;
 
 /// Stands between a message's content and its sink while the header goes by: counts `Received:` fields (RFC 5321
 /// section 6.3), takes fields out, lets others be added at the header's end, and sets the body apart by an empty line
@@ -14,6 +16,9 @@ import java.util.regex.Pattern;
 final class HeaderFilter {
     /// A longer name of a field is none (RFC 5322 section 2.1.1 would allow more; nobody uses it).
     private static final int NAME_BYTES_MAX = 76;
+
+    /// A longer header is not held back, and so not repaired.
+    private static final int HELD_BYTES_MAX = 256 << 10;
 
     private static final byte[] CR_LF = {'\r', '\n'};
     /// What mail programs write before a message in a file, and some scripts send with it.
@@ -39,6 +44,7 @@ final class HeaderFilter {
     private final byte[] start = new byte[NAME_BYTES_MAX];
     private final ByteArrayOutputStream passed = new ByteArrayOutputStream(512);
     private final ByteArrayOutputStream authors = new ByteArrayOutputStream();
+    private Optional<HeaderRepair> repair = Optional.empty();
     private boolean inAuthors;
     private int startLength;
     private int received;
@@ -51,6 +57,11 @@ final class HeaderFilter {
         this.sink = sink;
         this.unwanted = unwanted;
         this.missing = missing;
+    }
+
+    /// Holds the header back until it is whole, and repairs it. To be called before the first write.
+    void repairWith(HeaderRepair wanted) {
+        repair = Optional.of(wanted);
     }
 
     /// How many `Received:` fields went by.
@@ -178,8 +189,12 @@ final class HeaderFilter {
     }
 
     private void pass() {
-        if (passed.size() > 0) {
-            byte[] bytes = passed.toByteArray();
+        if (passed.size() > HELD_BYTES_MAX) {
+            repair = Optional.empty();
+        }
+        if (passed.size() > 0 && (repair.isEmpty() || place == Place.BODY)) {
+            byte[] bytes =
+                    repair.isEmpty() ? passed.toByteArray() : repair.get().apply(passed.toByteArray());
             passed.reset();
             sink.write(bytes, 0, bytes.length);
         }

@@ -34,6 +34,7 @@ public final class Submitter {
     private final SmtpOptions options;
     private final LoginThrottle throttle;
     private final Reception reception;
+    private Optional<IncomingChecks> checks = Optional.empty();
 
     /// The virtual server that takes the mail in, for whomever it is.
     ///
@@ -76,6 +77,12 @@ public final class Submitter {
         this.options = options;
         this.throttle = throttle;
         this.reception = new OnwardReception(addresses, intake);
+    }
+
+    /// Follows the cluster's settings, as [SmtpServer#checks] does. To be called before its first use.
+    public Submitter checks(IncomingChecks incoming) {
+        checks = Optional.of(incoming);
+        return this;
     }
 
     /// With the limits.
@@ -174,6 +181,8 @@ public final class Submitter {
     }
 
     private SmtpSession session(Client client, SmtpServer.Surroundings surroundings, InputStream message) {
+        SmtpServer server = new SmtpServer(options, throttle, surroundings);
+        checks.ifPresent(server::checks);
         SmtpSession session = new SmtpSession(
                 new StreamDuplex(
                         new SubmittedData(message),
@@ -182,7 +191,7 @@ public final class Submitter {
                         true),
                 SmtpRole.SUBMISSION,
                 reception,
-                new SmtpServer(options, throttle, surroundings));
+                server);
         session.hello(HELLO, true);
         session.user(client.user(), Long.MAX_VALUE); // the other protocol knows whether its session was ended
         return session;

@@ -1,10 +1,12 @@
 package org.posthouse.smtp;
 
+import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.posthouse.cluster.MailProperty;
 import org.posthouse.mailstore.Attributes;
 
 /// The fields that a message gets here.
@@ -19,10 +21,7 @@ final class TraceHeaders {
     static String of(SmtpSession session, Envelope envelope) {
         StringBuilder text = new StringBuilder();
         text.append("Return-Path: <").append(envelope.sender()).append(">\r\n");
-        String address = session.conversation().remote().getAddress().getHostAddress();
-        String literal = address.indexOf(':') >= 0 ? "IPv6:" + address.replaceAll("%.*", "") : address;
-        text.append("Received: from ").append(session.helloName());
-        text.append(" ([").append(literal).append("])\r\n");
+        text.append("Received: from ").append(client(session)).append("\r\n");
         text.append("\tby ").append(session.options().hostName());
         text.append(" (Posthouse) with ").append(protocol(session)).append("\r\n");
         text.append("\tid ").append(envelope.deliveryId());
@@ -35,6 +34,28 @@ final class TraceHeaders {
                 .append(DATE.format(envelope.received()))
                 .append("\r\n")
                 .toString();
+    }
+
+    /// The HELO name is hidden with the address: it names the user's device, or is that address.
+    private static String client(SmtpSession session) {
+        if (session.user() != null
+                && session.server().checks().filter(TraceHeaders::hidesUsers).isPresent()) {
+            return "localhost (authenticated user)";
+        }
+        String address = session.conversation().remote().getAddress().getHostAddress();
+        String literal = address.indexOf(':') >= 0 ? "IPv6:" + address.replaceAll("%.*", "") : address;
+        return session.helloName() + " ([" + literal + "])";
+    }
+
+    private static boolean hidesUsers(IncomingChecks checks) {
+        try {
+            return checks.cluster
+                    .policy()
+                    .value(MailProperty.HIDE_CLIENT_ADDRESS)
+                    .equals("on");
+        } catch (IOException _) {
+            return true; // the access log has the address in any case
+        }
     }
 
     /// What a submitted message must have and this one lacks (RFC 6409 section 8).

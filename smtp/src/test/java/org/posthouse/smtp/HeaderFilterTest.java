@@ -4,16 +4,19 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.time.OffsetDateTime;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.mail.HeaderRepair;
 
 /// What is seen in, and added to, a header going by.
 class HeaderFilterTest {
     private final Set<String> seen = new TreeSet<>();
     private int received;
+    private boolean repairs;
 
     private String filter(String message, int chunk, String added) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -35,6 +38,9 @@ class HeaderFilterTest {
             seen.addAll(names);
             return added;
         });
+        if (repairs) {
+            filter.repairWith(new HeaderRepair(OffsetDateTime.MIN, "id", "mx"));
+        }
         byte[] bytes = message.getBytes(US_ASCII);
         for (int at = 0; at < bytes.length; at += chunk) {
             filter.write(bytes, at, Math.min(chunk, bytes.length - at));
@@ -71,6 +77,18 @@ class HeaderFilterTest {
             assertThat(filter(sent, chunk, ""))
                     .isEqualTo(result.replace("X: y|", "").replace("|", "\r\n"));
         }
+    }
+
+    @Test
+    void repairsAHeaderUnlessItIsTooLongToHold() {
+        repairs = true;
+        String twice = "Subject: a\r\nSubject: b\r\n";
+        for (int chunk = 1; chunk < 60; chunk++) {
+            assertThat(filter(twice + "\r\n" + twice, chunk, "")).isEqualTo("Subject: a\r\n\r\n" + twice);
+            assertThat(filter(twice, chunk, "")).isEqualTo("Subject: a\r\n\r\n");
+        }
+        String huge = twice.repeat(20_000) + "\r\n";
+        assertThat(filter(huge, 8192, "")).isEqualTo(huge);
     }
 
     @Test

@@ -114,6 +114,18 @@ public final class Postfix {
         """.formatted(nextPort, milter), "");
     }
 
+    /// Like [#relay], but rejects the empty sender, Ed25519 signatures and a fourth recipient.
+    public static void strictRelay(ForeignSite site, int port, int nextPort) throws IOException {
+        site.host().shell("mkdir -p mail");
+        start(site, port, NO_DNS + """
+        relayhost = [127.0.0.1]:%d
+        in_flow_delay = 0
+        smtpd_recipient_limit = 3
+        smtpd_sender_restrictions = check_sender_access inline:{ <>=REJECT }
+        header_checks = regexp:{ { /^DKIM-Signature:.*ed25519/ REJECT Duplicate header DKIM-Signature } }
+        """.formatted(nextPort), "");
+    }
+
     /// On a Unix domain socket: over TCP, Postfix mostly waits for it.
     ///
     /// @return how Postfix names it

@@ -175,7 +175,7 @@ final class Connections implements AutoCloseable {
 
     private Lent greeted(Lent lent, String name) throws IOException {
         Dialer dialer = (to, within) -> {
-            lent.line = egress.dialer().open(to, within);
+            lent.line = egress.dialer().open(to, within, queue);
             return lent.line;
         };
         try {

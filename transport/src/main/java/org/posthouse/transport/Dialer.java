@@ -46,4 +46,10 @@ public interface Dialer {
     /// @param within how long the server may take to accept
     /// @throws NoWayException if it could not be tried
     Line open(InetSocketAddress to, Duration within) throws IOException;
+
+    /// Connects for a queue, from the same address each time while that is usable: greylisting starts over when a retry
+    /// comes from another.
+    default Line open(InetSocketAddress to, Duration within, String queue) throws IOException {
+        return open(to, within);
+    }
 }

@@ -1,6 +1,5 @@
 package org.posthouse.transport;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +23,6 @@ import org.posthouse.directory.Redirect;
 import org.posthouse.directory.Redirects;
 import org.posthouse.mail.Downgrade;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.mailauth.DkimSigner;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
@@ -77,11 +75,7 @@ public record DirectMail(
         String id = UUID.nameUUIDFromBytes(text).toString().replace("-", "");
         User user = directory.get().users().get(recipient);
         if (user == null) {
-            OutgoingText signed = new OutgoingText(() -> new ByteArrayInputStream(text), content -> {
-                DkimSigner signer = new DkimSigner(keys);
-                content.writeTo(signer);
-                return signer.signature(Instant.now().getEpochSecond());
-            });
+            OutgoingText signed = OutgoingText.own(text, keys);
             var _ = signed.form(Downgrade.Target.UTF8); // A domain's first keys are not made while a server waits.
             toServer(
                     helo,
@@ -132,7 +126,7 @@ public record DirectMail(
         SocketDeadline deadline = new SocketDeadline(PATIENCE);
         try (deadline) {
             SmtpConversation server = Probe.open(dialer, place, helo, deadline);
-            Answer answer = new Transfer(server, message, _ -> {})
+            Answer answer = new Transfer(server, message, place.manner().limits(), _ -> {})
                     .run(List.of(recipient))
                     .get(recipient);
             server.quit();

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.posthouse.directory.OAuthClient;
 import org.posthouse.smtp.Answer;
 import org.posthouse.transport.TlsException.Result;
 import org.slf4j.Logger;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 final class Handshake {
     private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
     private static final int CHALLENGE = 334;
+    private static final int COMMAND_CHARS_MAX = 510;
 
     private final SmtpConversation server;
     private final Connections.Place place;
@@ -115,7 +117,7 @@ final class Handshake {
         server.tlsFailure(failure.from(server.from()));
     }
 
-    /// By PLAIN (RFC 4616), or by LOGIN, which is all that Exchange offers for passwords.
+    /// By XOAUTH2, by PLAIN (RFC 4616), or by LOGIN, which is all that Exchange offers for passwords.
     private void logIn(WayOut.Login login) throws IOException {
         if (!server.secure()) {
             throw new LoginException(
@@ -124,7 +126,12 @@ final class Handshake {
         List<String> offered =
                 List.of(server.parameter("AUTH").toUpperCase(Locale.ROOT).split(" +"));
         SmtpReply reply;
-        if (offered.contains("LOGIN") && !offered.contains("PLAIN")) {
+        if (login.oauth().isPresent()) {
+            if (!offered.contains("XOAUTH2")) {
+                throw new LoginException(new Answer(451, "4.7.0", "it does not offer OAuth (AUTH XOAUTH2)"));
+            }
+            reply = xoauth2(login.user(), login.oauth().get());
+        } else if (offered.contains("LOGIN") && !offered.contains("PLAIN")) {
             reply = server.ask("AUTH LOGIN");
             for (String word : List.of(login.user(), login.password())) {
                 reply = reply.code() == CHALLENGE ? server.ask(base64(word)) : reply;
@@ -135,6 +142,28 @@ final class Handshake {
         if (reply.open().code() / 100 != 2) {
             throw new LoginException(reply.answer());
         }
+    }
+
+    private SmtpReply xoauth2(String user, OAuthClient tokens) throws IOException {
+        String response;
+        try {
+            response = tokens.xoauth2(user);
+        } catch (OAuthClient.DeniedException e) {
+            throw new LoginException(new Answer(451, "4.7.8", Postmaster.printable(e.getMessage())));
+        }
+        String command = "AUTH XOAUTH2 " + response;
+        boolean fits = command.length() <= COMMAND_CHARS_MAX; // RFC 4954 section 4
+        SmtpReply reply = server.ask(fits ? command : "AUTH XOAUTH2");
+        if (!fits && reply.code() == CHALLENGE) {
+            reply = server.ask(response);
+        }
+        if (reply.code() == CHALLENGE) {
+            reply = server.ask(""); // Google sends its error as a challenge
+        }
+        if (!reply.positive()) {
+            tokens.rejected(user);
+        }
+        return reply;
     }
 
     private static String base64(String text) {

@@ -45,7 +45,7 @@ final class LoginAlert implements Consumer<Told> {
                             "  " + refusal.answer(),
                             "",
                             "Mail that leaves through it waits in the queue until its time is up.",
-                            "Put the user and the password right (posthouse connector list), try them",
+                            "Correct the user and the credentials (posthouse connector list), try them",
                             "(posthouse connector test), and have it sent (posthouse queue retry)."));
         } catch (StoreException e) {
             told.remove(host);

@@ -1,6 +1,8 @@
 package org.posthouse.transport;
 
 import java.util.Map;
+import org.posthouse.cluster.ConnectorLimits;
+import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Attributes;
 
 /// What another server is given.
@@ -11,8 +13,24 @@ import org.posthouse.mailstore.Attributes;
 /// @param recipients in their order, each with its own
 record OutgoingMessage(
         String id, String sender, OutgoingText text, Attributes attributes, Map<String, Attributes> recipients) {
+    /// Whether it is internationalized mail (RFC 6530). Stray 8-bit text in a header does not make it so.
     boolean smtpUtf8() {
-        return attributes.has(Attributes.SMTPUTF8);
+        return (attributes.has(Attributes.SMTPUTF8)
+                        || !Octets.ascii(sender)
+                        || !recipients.keySet().stream().allMatch(Octets::ascii))
+                && text.utf8Header();
+    }
+
+    /// The envelope sender under a connector's limits. A forwarded bounce keeps its empty one, or it could loop.
+    String sender(ConnectorLimits limits) {
+        if (!sender.isEmpty() || attributes.has(Attributes.FORWARDED_BY)) {
+            return sender;
+        }
+        return switch (limits.emptySender()) {
+            case ConnectorLimits.KEEP -> "";
+            case ConnectorLimits.FROM -> ConnectorLimits.isPlainAddress(text.author()) ? text.author() : "";
+            default -> limits.emptySender();
+        };
     }
 
     boolean requireTls() {

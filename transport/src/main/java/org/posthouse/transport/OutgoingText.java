@@ -4,12 +4,23 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import org.posthouse.cluster.ConnectorLimits;
+import org.posthouse.mail.Address;
 import org.posthouse.mail.Downgrade;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.LineSurvey;
 import org.posthouse.mail.Octets;
+import org.posthouse.mailauth.DkimKey;
+import org.posthouse.mailauth.DkimSigner;
 
 /// A message as it leaves the cluster. First come line ends, folding and encoding, as the server at hand needs them;
 /// then it is signed; then exactly those bytes are sent. What somebody else has signed gets its line ends alone.
@@ -22,6 +33,8 @@ final class OutgoingText {
     private final Signer signer;
     private final Headers header;
     private final Map<Downgrade.Target, Form> forms = new EnumMap<>(Downgrade.Target.class);
+    private final Map<ConnectorLimits.Signatures, OutgoingText> limited =
+            new EnumMap<>(ConnectorLimits.Signatures.class);
 
     /// Bytes that are the same each time.
     @FunctionalInterface
@@ -52,6 +65,47 @@ final class OutgoingText {
                     ? () -> new ByteArrayInputStream(begin)
                     : () -> new CanonicalLines(stored.open());
         }
+    }
+
+    /// A message that this cluster wrote, signed for the domain in its From field.
+    static OutgoingText own(byte[] text, Function<String, List<DkimKey>> keys) throws IOException {
+        return new OutgoingText(() -> new ByteArrayInputStream(text), content -> {
+            DkimSigner signer = new DkimSigner(keys);
+            content.writeTo(signer);
+            return signer.signature(Instant.now().getEpochSecond());
+        });
+    }
+
+    /// The same message with no more DKIM signatures than allowed.
+    OutgoingText with(ConnectorLimits.Signatures allowed) throws IOException {
+        if (allowed != ConnectorLimits.Signatures.ALL && !limited.containsKey(allowed)) {
+            String author = author();
+            SignatureLimit limit = new SignatureLimit(
+                    allowed,
+                    header,
+                    author.substring(author.lastIndexOf('@') + 1).toLowerCase(Locale.ROOT));
+            limited.put(allowed, new OutgoingText(limit.source(lines), limit.signer(signer)));
+        }
+        return limited.getOrDefault(allowed, this);
+    }
+
+    /// The first address in From, with its domain in ASCII; `""` for none.
+    String author() {
+        return Address.list(header.first("From")).stream()
+                .filter(each -> !each.groupMark())
+                .findFirst()
+                .map(each -> each.mailbox() + "@"
+                        + MxRoute.inAscii(new String(Octets.bytes(each.host()), StandardCharsets.UTF_8)))
+                .orElse("");
+    }
+
+    /// Whether the header is valid UTF-8.
+    boolean utf8Header() {
+        int length = header.size() == 0 ? 0 : header.end(header.size() - 1);
+        return !StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(header.block(), 0, length), CharBuffer.allocate(length), false)
+                .isError();
     }
 
     /// Whether its author wants it delivered whatever the recipient's domain says of TLS (RFC 8689 section 3).

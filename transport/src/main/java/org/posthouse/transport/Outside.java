@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.posthouse.cluster.ConnectorLimits;
 import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.Trace;
 import org.slf4j.Logger;
@@ -30,8 +31,7 @@ final class Outside {
 
     private static final Duration BUSY_FOR = Duration.ofSeconds(1);
     private static final Duration KEPT_FOR = Duration.ofSeconds(30);
-    /// In one transaction: what every server must take (RFC 5321 section 4.5.3.1.8).
-    private static final int RECIPIENTS_MAX = 100;
+
     /// RFC 4954 section 6.
     private static final int LOG_IN_FIRST = 530;
 
@@ -266,11 +266,17 @@ final class Outside {
                 return;
             }
             Set<String> others = new LinkedHashSet<>(left);
+            ConnectorLimits limits = place.manner().limits();
+            int recipientsMax = limits.recipientsMax();
             while (!others.isEmpty()) {
-                List<String> turn = others.stream().limit(RECIPIENTS_MAX).toList();
-                Map<String, Answer> answers = new Transfer(server, message, some -> lastByte(lent, some)).run(turn);
+                List<String> turn = others.stream().limit(recipientsMax).toList();
+                Map<String, Answer> answers =
+                        new Transfer(server, message, limits, some -> lastByte(lent, some)).run(turn);
                 if (answers.values().stream().anyMatch(Answer::positive)) {
                     answers.values().removeIf(SmtpReply::tooMany); // they are in the next turn
+                } else if (turn.size() > 1 && answers.values().stream().anyMatch(SmtpReply::recipientLimit)) {
+                    recipientsMax = turn.size() / 2; // some servers count only after the data
+                    continue;
                 }
                 answers.keySet().forEach(others::remove);
                 Map<String, Told> taken = note(answers, place);
@@ -325,5 +331,5 @@ final class Outside {
     /// How a server is talked to.
     ///
     /// @param trusted whether an operator has named it, and not a stranger's DNS
-    record Manner(Tls tls, boolean trusted, Optional<WayOut.Login> login) {}
+    record Manner(Tls tls, boolean trusted, Optional<WayOut.Login> login, ConnectorLimits limits) {}
 }

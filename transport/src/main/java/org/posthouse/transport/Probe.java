@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Random;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.mail.Refusals;
+import org.posthouse.smtp.Answer;
 import org.posthouse.wire.SocketDeadline;
 
 /// Goes the way that mail for a domain would go, as far as TLS and the log-in, and sends none.
@@ -42,7 +44,7 @@ public final class Probe {
     }
 
     /// Whether the first server on the way to an address says that there is no such mailbox (5.1.1; Exchange says
-    /// 5.1.10). Any other refusal may be meant for us.
+    /// 5.1.10, Microsoft 365 5.4.1). Any other refusal may be meant for us.
     public static boolean unknown(Dialer dialer, WayOut way, String name, String address) {
         int at = address.lastIndexOf('@') + 1;
         String domain = MxRoute.inAscii(address.substring(at));
@@ -53,15 +55,17 @@ public final class Probe {
         try (SocketDeadline deadline = new SocketDeadline(PATIENCE)) {
             SmtpConversation server = open(dialer, first.place(), name, deadline);
             boolean unknown = server.ask("MAIL FROM:<>").positive()
-                    && server.ask("RCPT TO:<" + recipient + ">")
-                            .answer()
-                            .enhanced()
-                            .matches("5\\.1\\.10?");
+                    && noSuchMailbox(server.ask("RCPT TO:<" + recipient + ">").answer());
             server.quit();
             return unknown;
         } catch (IOException _) {
             return false;
         }
+    }
+
+    private static boolean noSuchMailbox(Answer answer) {
+        return answer.enhanced().matches("5\\.1\\.10?")
+                || Refusals.NO_SUCH_RECIPIENT.sign().matcher(answer.line()).find();
     }
 
     static Iterator<Hop> hops(WayOut way, String name, String domain) {
@@ -102,7 +106,9 @@ public final class Probe {
         try (deadline) {
             SmtpConversation server = open(dialer, place, name, deadline);
             server.quit();
-            String tls = place.manner().tls().proof().equals(Proof.NONE) ? "TLS" : "TLS with a valid certificate";
+            String tls = place.manner().tls().proof().equals(Proof.NONE)
+                    ? "TLS with an unverified certificate"
+                    : "TLS with a valid certificate";
             return new Step(
                     true,
                     who + "answers in " + (server.secure() ? tls : "clear")

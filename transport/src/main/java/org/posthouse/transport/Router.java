@@ -97,7 +97,7 @@ record Router(
             return unknown(host, heard, new Hop.Closed(451, "4.4.4", "there is no host " + host));
         }
         Demand demand = ours(connector, wish, List.of(host));
-        Outside.Manner manner = new Outside.Manner(demand.tls, true, connector.login());
+        Outside.Manner manner = new Outside.Manner(demand.tls, true, connector.login(), connector.limits());
         return heard.records().stream()
                 .limit(ADDRESSES_MAX)
                 .map(address -> new Hop.Server(
@@ -235,7 +235,7 @@ record Router(
 
     private static Stream<Hop> servers(
             Site site, String host, List<InetAddress> addresses, Demand demand, TlsSession.Policy policy) {
-        Outside.Manner manner = new Outside.Manner(demand.tls, false, Optional.empty());
+        Outside.Manner manner = new Outside.Manner(demand.tls, false, Optional.empty(), site.connector.limits());
         Optional<TlsSession.Policy> reported =
                 Optional.of(policy).filter(_ -> site.wish != Wish.OPTIONAL); // reports cause none
         return addresses.stream()

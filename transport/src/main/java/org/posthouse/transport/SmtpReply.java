@@ -12,6 +12,7 @@ import org.posthouse.smtp.Answer;
 /// @param lines without the code, at least one
 record SmtpReply(int code, List<String> lines) {
     private static final Pattern ENHANCED = Pattern.compile("([245]\\.\\d{1,3}\\.\\d{1,3})(?: +|$)");
+    private static final Pattern RECIPIENT_LIMIT = Pattern.compile("(?i)too many recipients|recipient count exceeds");
     private static final int TEXT_CHARS_MAX = 800;
     private static final int CLOSING = 421;
     private static final int NO_ROOM = 452;
@@ -57,6 +58,14 @@ record SmtpReply(int code, List<String> lines) {
         boolean saysSo = toRecipient.enhanced().equals("5.5.3")
                 || toRecipient.text().toLowerCase(Locale.ROOT).contains("too many");
         return (toRecipient.code() == NO_ROOM && !toRecipient.enhanced().startsWith("4.2."))
-                || (toRecipient.code() == TOO_MUCH && saysSo);
+                || (toRecipient.code() == TOO_MUCH && saysSo)
+                || recipientLimit(toRecipient);
+    }
+
+    /// Whether a permanent refusal is for the number of recipients.
+    static boolean recipientLimit(Answer answer) {
+        return answer.code() >= 500
+                && (answer.enhanced().equals("5.5.3")
+                        || RECIPIENT_LIMIT.matcher(answer.text()).find());
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.posthouse.cluster.ConnectorLimits;
 import org.posthouse.mail.Downgrade;
 import org.posthouse.mail.Octets;
 import org.posthouse.smtp.Answer;
@@ -18,10 +19,11 @@ import org.posthouse.smtp.Dsn;
 final class Transfer {
     private static final int GO_ON = 354;
     private static final Pattern LIMIT = Pattern.compile("[1-9]\\d{0,17}");
-    private static final String UNCHANGED = ", and to convert it would break a signature or an address";
 
     private final SmtpConversation server;
     private final OutgoingMessage message;
+    private final ConnectorLimits limits;
+    private final String sender;
     private final Consumer<List<String>> lastByte;
     private final Map<String, Answer> answers = new LinkedHashMap<>();
     private final List<String> accepted = new ArrayList<>();
@@ -54,9 +56,12 @@ final class Transfer {
     /// @param server has said what it can
     /// @param lastByte is told for whom, when the message is sent but for its last bytes; what it throws ends the
     ///     transfer, and the server has no message
-    Transfer(SmtpConversation server, OutgoingMessage message, Consumer<List<String>> lastByte) {
+    Transfer(
+            SmtpConversation server, OutgoingMessage message, ConnectorLimits limits, Consumer<List<String>> lastByte) {
         this.server = server;
         this.message = message;
+        this.limits = limits;
+        this.sender = path(message.sender(limits));
         this.lastByte = lastByte;
     }
 
@@ -66,7 +71,7 @@ final class Transfer {
     /// @throws BrokenException if there is no conversation any more
     Map<String, Answer> run(List<String> recipients) throws BrokenException {
         try {
-            OutgoingText.Form form = message.text().form(target());
+            OutgoingText.Form form = message.text().with(limits.dkim()).form(target());
             List<String> able = new ArrayList<>();
             for (String each : recipients) {
                 refusal(form, each).ifPresentOrElse(why -> answers.put(each, why), () -> able.add(each));
@@ -82,13 +87,14 @@ final class Transfer {
     }
 
     private Downgrade.Target target() {
-        if (server.offers("SMTPUTF8")) {
+        if (server.offers("SMTPUTF8") && message.smtpUtf8()) {
             return Downgrade.Target.UTF8;
         }
         return server.offers("8BITMIME") ? Downgrade.Target.EIGHT_BIT : Downgrade.Target.SEVEN_BIT;
     }
 
-    /// Why this server cannot be given the message for somebody.
+    /// Why this server cannot be given the message for somebody. 8-bit text that could not be converted is no
+    /// reason: most servers take it without saying so.
     private Optional<Answer> refusal(OutgoingText.Form form, String recipient) {
         String size = server.parameter("SIZE");
         Answer refusal = null;
@@ -97,12 +103,12 @@ final class Transfer {
                     552, "5.3.4", "the message has " + form.size() + " bytes, the server there takes " + size);
         } else if (server.offers("SMTPUTF8")) {
             return Optional.empty();
-        } else if (!Octets.ascii(path(message.sender()) + path(recipient))) {
+        } else if (!Octets.ascii(sender + path(recipient))) {
             refusal = new Answer(553, "5.6.7", "the server there takes no address with letters like these (SMTPUTF8)");
-        } else if (form.eightBitHeader() && message.smtpUtf8()) { // what came without it goes on as it came
-            refusal = new Answer(554, "5.6.9", "the server there takes no UTF-8 in the header (SMTPUTF8)" + UNCHANGED);
-        } else if (form.eightBit() && !server.offers("8BITMIME")) {
-            refusal = new Answer(554, "5.6.3", "the server there takes no 8-bit text (8BITMIME)" + UNCHANGED);
+        } else if (form.eightBitHeader()
+                && message.smtpUtf8()
+                && !Octets.ascii(message.text().author())) {
+            refusal = new Answer(554, "5.6.9", "the server there takes no UTF-8 in the From address (SMTPUTF8)");
         }
         return Optional.ofNullable(refusal);
     }
@@ -189,8 +195,7 @@ final class Transfer {
     }
 
     private String mail(OutgoingText.Form form, List<String> recipients) {
-        String sender = path(message.sender());
-        boolean utf8 = form.eightBitHeader()
+        boolean utf8 = (form.eightBitHeader() && message.smtpUtf8())
                 || !Octets.ascii(sender)
                 || !recipients.stream().map(Transfer::path).allMatch(Octets::ascii);
         return "MAIL FROM:<" + sender + ">"
@@ -202,8 +207,12 @@ final class Transfer {
     }
 
     private String rcpt(String recipient) {
-        return "RCPT TO:<" + path(recipient) + ">"
-                + (server.offers("DSN") ? Dsn.parameters(message.recipients().get(recipient)) : "");
+        // A notification must cause no other, even if it had to be given a sender.
+        boolean substituted = message.sender().isEmpty() && !sender.isEmpty();
+        String dsn = substituted
+                ? " NOTIFY=NEVER"
+                : Dsn.parameters(message.recipients().get(recipient));
+        return "RCPT TO:<" + path(recipient) + ">" + (server.offers("DSN") ? dsn : "");
     }
 
     /// An address with its domain in ASCII where the rest is too: that needs no extension (RFC 5891 section 4).

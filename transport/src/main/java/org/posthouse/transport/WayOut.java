@@ -5,6 +5,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.posthouse.cluster.ConnectorLimits;
+import org.posthouse.cluster.RelayProvider;
+import org.posthouse.directory.OAuthClient;
 import org.posthouse.dns.OwnNetwork;
 
 /// How mail leaves the cluster, as it is set at present.
@@ -38,7 +41,26 @@ public record WayOut(
             List<InetSocketAddress> smartHosts,
             Security security,
             Optional<Login> login,
-            List<String> networks) {}
+            List<String> networks,
+            ConnectorLimits limits) {
+        /// With the limits that follow from its hosts.
+        public Connector(
+                String name,
+                List<InetSocketAddress> smartHosts,
+                Security security,
+                Optional<Login> login,
+                List<String> networks) {
+            this(
+                    name,
+                    smartHosts,
+                    security,
+                    login,
+                    networks,
+                    RelayProvider.limitsOf(smartHosts.stream()
+                            .map(host -> host.getHostString() + ":" + host.getPort())
+                            .toList()));
+        }
+    }
 
     /// What a connector asks of TLS.
     public enum Security {
@@ -79,7 +101,14 @@ public record WayOut(
     }
 
     /// Who we are to a relay.
-    public record Login(String user, String password) {
+    ///
+    /// @param oauth replaces the password
+    public record Login(String user, String password, Optional<OAuthClient> oauth) {
+        /// With a password.
+        public Login(String user, String password) {
+            this(user, password, Optional.empty());
+        }
+
         @Override
         public String toString() {
             return user; // passwords are in no log

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ConversionTest extends OutsideFixture {
     })
     void exactlyWhatWasSignedIsSent(String extensions, String parameters, String header, String body, int longLine)
             throws IOException {
+        attributes = Attributes.NONE.with(Attributes.SMTPUTF8);
         ByteArrayOutputStream signed = new ByteArrayOutputStream();
         signer = content -> {
             content.writeTo(signed);
@@ -49,13 +51,27 @@ class ConversionTest extends OutsideFixture {
     }
 
     @Test
-    void whatCannotBeConvertedIsReturned() throws IOException {
+    void whatCannotBeConvertedIsTriedUnlessTheAuthorsAddressNeedsUtf8() throws IOException {
         attributes = Attributes.NONE.with(Attributes.SMTPUTF8);
         ScriptedServer server = server("127.0.0.2", offering("SIZE"));
-        assertThat(status("DKIM-Signature: v=1\n" + GREETING)).isEqualTo("5.6.9");
+        assertThat(status("DKIM-Signature: v=1\n" + GREETING)).isEqualTo("2.0.0");
         assertThat(status("From: jörg@example.org\n\ntext")).isEqualTo("5.6.9");
         assertThat(status("Content-Type: multipart/signed; boundary=b\n\n--b\n\nGrüße\n--b--"))
-                .isEqualTo("5.6.3");
-        assertThat(server.lines).noneMatch(line -> line.startsWith("MAIL"));
+                .isEqualTo("2.0.0");
+        assertThat(server.received).hasSize(2).allMatch(mail -> mail.text().contains("Grüße"));
+        assertThat(server.lines).noneMatch(line -> line.contains("BODY=") || line.contains("SMTPUTF8"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, false", "ISO-8859-1, true", "UTF-8, false"})
+    void strayEightBitTextInTheHeaderDoesNotAskForSmtpUtf8(Charset written, boolean declared) throws IOException {
+        charset = written;
+        attributes = declared ? Attributes.NONE.with(Attributes.SMTPUTF8) : Attributes.NONE;
+        ScriptedServer server = server("127.0.0.2", offering("SMTPUTF8 8BITMIME"));
+        assertThat(status("Subject: Grüße\n\ntext")).isEqualTo("2.0.0");
+        assertThat(status("DKIM-Signature: v=1\nSubject: Grüße\n\ntext")).isEqualTo("2.0.0");
+        assertThat(server.received.getFirst().text()).startsWith("Subject: =?utf-8?B?R3LDvMOfZQ==?=");
+        assertThat(server.received.getLast().text()).contains("Subject: Gr");
+        assertThat(server.lines).noneMatch(line -> line.contains("SMTPUTF8"));
     }
 }

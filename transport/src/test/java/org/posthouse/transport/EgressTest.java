@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.posthouse.cluster.ConnectorLimits;
 import org.posthouse.smtp.RecipientPlace;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.ScriptedServer;
@@ -107,7 +108,7 @@ class EgressTest extends TransportFixture {
         Connections.Place place = new Connections.Place(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), server.port()),
                 "mx.far.example",
-                new Outside.Manner(Tls.OFFERED, false, Optional.empty()));
+                new Outside.Manner(Tls.OFFERED, false, Optional.empty(), ConnectorLimits.STANDARD));
         try (Connections one = new Connections("vs1", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1));
                 Connections other =
                         new Connections("vs2", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1))) {

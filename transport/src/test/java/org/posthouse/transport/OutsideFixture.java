@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,6 +49,7 @@ abstract class OutsideFixture {
     Optional<StsPolicy> sts = Optional.empty();
     Optional<WayOut.Connector> connector = Optional.empty();
     Function<String, Optional<WayOut.Connector>> connectors = _ -> connector;
+    Charset charset = UTF_8;
     String sender = "ann@example.org";
     Attributes attributes = Attributes.NONE;
     OutgoingText.Signer signer = _ -> "";
@@ -105,7 +107,7 @@ abstract class OutsideFixture {
         return new OutgoingMessage(
                 "d1",
                 sender,
-                new OutgoingText(() -> new ByteArrayInputStream(text.getBytes(UTF_8)), signer),
+                new OutgoingText(() -> new ByteArrayInputStream(text.getBytes(charset)), signer),
                 attributes,
                 all);
     }

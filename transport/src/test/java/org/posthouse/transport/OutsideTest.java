@@ -372,10 +372,10 @@ class OutsideTest extends OutsideFixture {
     }
 
     @Test
-    void whatAServerCannotReadIsNotSentThere() throws IOException {
+    void eightBitTextIsTriedButNoAddressThatTheServerCannotRead() throws IOException {
         ScriptedServer server = server("127.0.0.2", at("EHLO", "250-mx|250 PIPELINING"));
         outside = outside(PATIENT);
-        assertThat(send("DKIM-Signature: x\r\n\r\nGrüße\r\n", "far.example", A)).hasToString("{a=554 5.6.3}");
+        assertThat(send("DKIM-Signature: x\r\n\r\nGrüße\r\n", "far.example", A)).hasToString("{a=250 2.0.0}");
         assertThat(send(PLAIN, "far.example", "jürgen@far.example", B)).hasToString("{b=250 2.0.0, j=553 5.6.7}");
         assertThat(server.lines).contains("MAIL FROM:<ann@example.org>");
     }
