@@ -195,7 +195,7 @@ class MailFlowTest {
             assertThat(send(client, USER, "eve@far.example", provider).text())
                     .contains("Received: from localhost (authenticated user)", "Message-ID: <4711@")
                     .doesNotContain("[127.");
-            posthouse(0, "settings set hide-client-address off");
+            posthouse(0, "cluster prop hide-client-address=off");
             Wait.until(
                     "the address in Received",
                     () -> send(client, USER, "eve@far.example", provider).text().contains("([127.0.0.1])"));

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 /// Corrects the header faults for which large receivers reject a submitted message (RFC 6409 section 8). Valid fields
 /// keep their bytes and their order. All texts are octet strings.
 public final class HeaderRepair {
-    private static final Set<String> ADDRESS_LISTS = Set.of("from", "sender", "reply-to", "to", "cc");
+    private static final List<String> ADDRESS_LISTS = List.of("from", "sender", "reply-to", "to", "cc");
 
     /// The other fields that may occur only once (RFC 5322 section 3.6).
-    private static final Set<String> SINGLE =
-            Set.of("date", "message-id", "subject", "in-reply-to", "references", "mime-version");
+    private static final List<String> SINGLE =
+            List.of("date", "message-id", "subject", "in-reply-to", "references", "mime-version");
 
     /// The syntax of a longer value is not checked.
     private static final int CHECKED_BYTES_MAX = 8 << 10;

@@ -371,7 +371,8 @@ class SmtpServerTest {
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("AUTH PLAIN AGFubkBleGFtcGxlLm9yZwBzZWNyZXQ=").expect("235");
-            for (String header : new String[] {"From: ann@example.org\r\n", "message-id: <1@x>\r\nDATE: now\r\n"}) {
+            for (String header :
+                    new String[] {"From: ann@example.org\r\n", "message-id: <1@x>\r\nDATE: 1 Jan 2026 10:00 GMT\r\n"}) {
                 client.raw("MAIL FROM:<ann@example.org>\r\nRCPT TO:<bob@example.org>\r\nDATA\r\n");
                 client.expect("250").expect("250").expect("354");
                 client.raw(header + "\r\nbody\r\n.\r\n").expect("250");
@@ -383,8 +384,14 @@ class SmtpServerTest {
 
                             body
                             """));
-            assertThat(reception.messages.get(1).text())
-                    .endsWith("+0100\r\nmessage-id: <1@x>\r\nDATE: now\r\nFrom: <ann@example.org>\r\n\r\nbody\r\n");
+            assertThat(reception.messages.get(1).text()).endsWith(crLf("""
+                            +0100
+                            message-id: <1@x>
+                            DATE: 1 Jan 2026 10:00 GMT
+                            From: <ann@example.org>
+
+                            body
+                            """));
         }
     }
 

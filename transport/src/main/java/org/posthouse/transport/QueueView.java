@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.directory.Addresses;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.Queued;
@@ -56,7 +57,8 @@ public final class QueueView {
         List<Action.Onward> of(Queued message) {
             boolean meant =
                     id.map(begin -> message.deliveryId().startsWith(begin)).orElse(true)
-                            && sender.map(given -> message.sender().equalsIgnoreCase(given.equals("<>") ? "" : given)
+                            && sender.map(given -> SenderTags.strip(message.sender())
+                                                    .equalsIgnoreCase(given.equals("<>") ? "" : SenderTags.strip(given))
                                             || message.attributes()
                                                     .get(Attributes.ACCOUNT)
                                                     .filter(given::equalsIgnoreCase)

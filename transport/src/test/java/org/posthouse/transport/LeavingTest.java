@@ -206,6 +206,15 @@ class LeavingTest extends TransportFixture {
         assertThat(server.received).isEmpty();
     }
 
+    @Test
+    void aSenderIsFoundWhateverItsBounceTag() {
+        way = WayOut.of(new WayOut.Mode.Kept());
+        queue("d1", "prvs=1234abcdef=" + ANN, EVE);
+        start();
+        var fromAnn = new QueueView.Filter(Optional.empty(), Optional.of(ANN), Optional.empty(), Optional.empty());
+        assertThat(transport.order(QueueView.Order.DELETE, fromAnn)).isEqualTo(1);
+    }
+
     private static QueueView.Filter only(String id) {
         return new QueueView.Filter(Optional.of(id), Optional.empty(), Optional.empty(), Optional.empty());
     }
