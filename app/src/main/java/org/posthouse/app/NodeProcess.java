@@ -344,6 +344,11 @@ public final class NodeProcess {
             }
 
             @Override
+            public Quotas quotas() {
+                return NodeProcess.this::quota;
+            }
+
+            @Override
             public Outgoing outgoing() {
                 return outgoing;
             }

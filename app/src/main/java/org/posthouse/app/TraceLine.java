@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.directory.Redirect;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.smtp.Trace;
 
 /// A step of a message as it is kept and sent: one line, with tabs between its fields, the recipients last.
@@ -77,7 +78,7 @@ public record TraceLine(
             return id.startsWith(term);
         }
         return text.endsWith("logged in as " + term)
-                || Stream.concat(Stream.of(sender), recipients.stream())
+                || Stream.concat(Stream.of(sender, SenderTags.strip(sender)), recipients.stream())
                         .map(address -> address.toLowerCase(Locale.ROOT))
                         .anyMatch(address -> term.startsWith("@") ? address.endsWith(term) : address.equals(term));
     }

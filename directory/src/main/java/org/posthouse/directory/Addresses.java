@@ -9,9 +9,7 @@ import org.posthouse.cluster.DirectoryImage;
 
 /// The canonical form of addresses: the key under which the directory knows them.
 public final class Addresses {
-    /// RFC 5321 section 4.5.3.1.1.
-    static final int LOCAL_BYTES_MAX = 64;
-
+    /// The local part has no limit of its own (RFC 5321 section 4.5.3.1): bulk senders' often exceed 64 characters.
     private static final int ADDRESS_CHARS_MAX = 254;
 
     private Addresses() {}
@@ -21,7 +19,7 @@ public final class Addresses {
     public static Optional<String> canonical(String text) {
         String address = Normalizer.normalize(text.strip(), Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
         int at = address.lastIndexOf('@');
-        if (at < 1 || at == address.length() - 1 || address.length() > ADDRESS_CHARS_MAX || at > LOCAL_BYTES_MAX) {
+        if (at < 1 || at == address.length() - 1 || address.length() > ADDRESS_CHARS_MAX) {
             return Optional.empty();
         }
         boolean wellFormed = address.chars().allMatch(c -> c > ' ' && c != 0x7f && "\"<>()[]\\,;:".indexOf(c) < 0);

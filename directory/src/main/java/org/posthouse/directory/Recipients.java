@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,8 @@ final class Recipients {
     private final Set<Redirect> redirects = new LinkedHashSet<>();
     private final List<FolderAddress> folders = new ArrayList<>();
     private final Set<String> outside = new LinkedHashSet<>();
+    private final Map<String, Redirect> forwards = new HashMap<>();
+    private Optional<Redirect> following = Optional.empty();
     private boolean disabled;
 
     Recipients(DirectoryImage image, Through through) {
@@ -60,6 +63,11 @@ final class Recipients {
         redirects.forEach(redirect -> names.add(redirect.name()));
         names.addAll(outside);
         return names;
+    }
+
+    /// By outside address, the forward that led there: the last one that keeps a copy, or else the last one.
+    Map<String, Redirect> forwards() {
+        return Map.copyOf(forwards);
     }
 
     /// Whether a disabled user was met.
@@ -93,7 +101,9 @@ final class Recipients {
             if (image.has(target)) {
                 found |= add(target);
             } else {
-                outside.add(target);
+                if (outside.add(target)) {
+                    following.ifPresent(forward -> forwards.put(target, forward));
+                }
                 found = true;
             }
         }
@@ -140,11 +150,18 @@ final class Recipients {
     }
 
     private boolean forward(Forward forward) {
+        boolean copy =
+                forward.keepCopy() && image.users().get(forward.address()).takesMail();
+        Redirect redirect = new Redirect(copy ? Redirect.Kind.COPY : Redirect.Kind.FORWARD, forward.address());
         if (through != Through.ALIASES) {
-            return addAll(forward.targets());
+            Optional<Redirect> outer = following;
+            following =
+                    Optional.of(outer.filter(each -> each.keepsCopy() && !copy).orElse(redirect));
+            boolean found = addAll(forward.targets());
+            following = outer;
+            return found;
         }
         return new Recipients(image, Through.FORWARDS).except(forward.address()).addAll(forward.targets())
-                && redirects.add(new Redirect(
-                        forward.keepCopy() ? Redirect.Kind.COPY : Redirect.Kind.FORWARD, forward.address()));
+                && redirects.add(redirect);
     }
 }

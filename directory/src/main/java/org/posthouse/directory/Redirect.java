@@ -56,6 +56,11 @@ public record Redirect(Kind kind, String address) {
         return kind == Kind.FORWARD || kind == Kind.COPY;
     }
 
+    /// Whether that mailbox gets the message too.
+    public boolean keepsCopy() {
+        return kind == Kind.COPY;
+    }
+
     /// Whether the message is a reply to a quarantine digest, and goes no further.
     public boolean releases() {
         return kind == Kind.RELEASE;

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,6 +22,8 @@ import org.posthouse.cluster.MailingList;
 import org.posthouse.cluster.MailingList.Posting;
 import org.posthouse.cluster.MovingUsers;
 import org.posthouse.directory.Recipients.Through;
+import org.posthouse.mail.Octets;
+import org.posthouse.mail.SenderTags;
 
 /// What the directory knows of mail that goes on: who is behind a [Redirect], who may post to a list, and under which
 /// sender forwarded mail leaves.
@@ -51,7 +54,20 @@ public final class Redirects {
     /// @param recipients users, addresses outside, and names of lists, each once; perhaps none
     /// @param keeper the user who gets what cannot go on, unless a mailbox has it already
     /// @param list if it is one
-    public record Expanded(List<String> recipients, Optional<String> keeper, Optional<MailingList> list) {}
+    /// @param forwards by outside recipient, the further user's forward that leads there, if any
+    public record Expanded(
+            List<String> recipients,
+            Optional<String> keeper,
+            Optional<MailingList> list,
+            Map<String, Redirect> forwards) {
+        Expanded(List<String> recipients, Optional<String> keeper, Optional<MailingList> list) {
+            this(recipients, keeper, list, Map.of());
+        }
+
+        Expanded(Recipients found, Optional<String> keeper, Optional<MailingList> list) {
+            this(found.names(), keeper, list, found.forwards());
+        }
+    }
 
     /// @param local this node's image
     public Redirects(Supplier<ClusterImage> local, Directory.Newest newest, SrsKey key, InstantSource clock) {
@@ -112,14 +128,45 @@ public final class Redirects {
                                 Optional.of(list));
             }
             case RELEASE -> new Expanded(List.of(), Optional.empty(), Optional.empty());
-            case BOUNCE, MIGRATION -> new Expanded(List.of(address), Optional.empty(), Optional.empty());
+            case BOUNCE -> {
+                String user = Addresses.spelledAsIn(image, address.toLowerCase(Locale.ROOT));
+                yield new Expanded(List.of(image.has(user) ? user : address), Optional.empty(), Optional.empty());
+            }
+            case MIGRATION -> new Expanded(List.of(address), Optional.empty(), Optional.empty());
         };
     }
 
-    private static List<String> behind(DirectoryImage image, String address, List<String> targets, Through through) {
+    private static Recipients behind(DirectoryImage image, String address, List<String> targets, Through through) {
         Recipients found = new Recipients(image, through).except(address);
         found.addAll(targets);
-        return found.names();
+        return found;
+    }
+
+    /// The postmaster's address at the first of these addresses' domains that is ours, or else at any of ours.
+    public Optional<String> postmasterAddress(String... addresses) {
+        DirectoryImage image = local.get().directory();
+        return Stream.of(addresses)
+                .filter(this::isOurs)
+                .map(address -> Addresses.domain(Addresses.spelledAsIn(image, address.toLowerCase(Locale.ROOT))))
+                .findFirst()
+                .or(() -> image.domains().keySet().stream().findFirst())
+                .map(domain -> "postmaster@" + domain);
+    }
+
+    /// The user or public folder behind a [#postmasterAddress], ignoring forwards. Empty while that user is on an old
+    /// server, which might send the mail back.
+    public Optional<String> postmasterMailbox(String address) {
+        return postmaster(local.get().directory(), address).filter(name -> !isOnOldServer(name));
+    }
+
+    /// The user for whom mail was accepted under this address, unless removed since.
+    public Optional<User> user(String address) {
+        return Optional.ofNullable(local.get().directory().users().get(currentAddress(address)));
+    }
+
+    /// Whether every node understands the queue attributes of feature level 15.
+    public boolean hasNeighboursLevel() {
+        return local.get().featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL;
     }
 
     private static Optional<String> postmaster(DirectoryImage image, String address) {
@@ -128,7 +175,9 @@ public final class Redirects {
         if (!found.add("postmaster@" + domain)) {
             image.postmaster(domain).ifPresent(found::add);
         }
-        return found.users().stream().findFirst().map(User::address);
+        return found.users().stream().findFirst().map(User::address).or(() -> found.folders().stream()
+                .findFirst()
+                .map(FolderAddress::name));
     }
 
     /// Whether a list takes a message. Users of this cluster count by their log-in, others by the envelope's sender.
@@ -156,7 +205,7 @@ public final class Redirects {
         }
         List<String> names = allowed.names();
         return account.isEmpty()
-                ? Addresses.canonical(sender).stream()
+                ? Addresses.canonical(SenderTags.strip(sender)).stream()
                         .flatMap(given -> Stream.of(given, Addresses.withoutDetail(given)))
                         .anyMatch(name -> !image.has(name) && names.contains(name))
                 : names.contains(account);
@@ -187,6 +236,15 @@ public final class Redirects {
                 : new Srs(key.get())
                         .forward(sender, Addresses.asciiDomain(forwarder), arrived)
                         .orElse("");
+    }
+
+    /// An envelope sender whose bounces stay here: in the forwarding user's mailbox, or else with the postmaster.
+    public String localSender(Redirect forwarder, Instant arrived) throws IOException {
+        String domain = Addresses.asciiDomain(forwarder.address());
+        return new Srs(key.get())
+                .forward(forwarder.address(), domain, arrived)
+                .filter(address -> forwarder.ofUser() && Octets.ascii(address))
+                .orElse("postmaster@" + domain);
     }
 
     /// Where mail goes that is for a sender made by [#sender].

@@ -44,6 +44,12 @@ public record Attributes(SortedMap<String, String> all) {
     /// The keyword of such a message, by which scans of the store leave it alone.
     public static final String RELEASED_KEYWORD = "$Released";
 
+    /// A flag of a recipient: the mailbox was full at RCPT, and its copy waits until there is room.
+    public static final String AWAITS_ROOM = "awaits-room";
+
+    /// A flag of a recipient: the header does not show the alias that it was sent to.
+    public static final String BLIND = "blind";
+
     /// Keeps a copy.
     public Attributes {
         all = all.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(all));

@@ -33,7 +33,8 @@ final class DataCommand {
         }
         Envelope envelope = envelope(session);
         try {
-            answerEach(session, envelope, take(session, envelope));
+            int accepted = session.transaction().accepted();
+            answerEach(session, accepted, take(session, envelope));
             return null;
         } catch (Reception.RefusedException e) {
             return DoorTrace.message(session, envelope, e.answer());
@@ -92,7 +93,7 @@ final class DataCommand {
     }
 
     private static MessageSink begin(SmtpSession session, Envelope envelope) throws Reception.RefusedException {
-        MessageSink sink = session.reception().begin(envelope);
+        MessageSink sink = OriginalRecipients.before(session.reception().begin(envelope), envelope);
         return session.transaction()
                 .screening()
                 .map(screening -> screening.before(sink, envelope))
@@ -173,8 +174,8 @@ final class DataCommand {
     }
 
     /// LMTP answers for each recipient (RFC 2033 section 4.2); a delivery being all or nothing, all get the same.
-    private static void answerEach(SmtpSession session, Envelope envelope, Answer answer) throws IOException {
-        int answers = session.role() == SmtpRole.LMTP ? envelope.recipients().size() : 1;
+    private static void answerEach(SmtpSession session, int recipients, Answer answer) throws IOException {
+        int answers = session.role() == SmtpRole.LMTP ? recipients : 1;
         for (int i = 0; i < answers; i++) {
             session.reply(answer);
         }

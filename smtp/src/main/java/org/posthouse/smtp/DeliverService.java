@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// - Stream `enqueue`: the same for a message that others get on other virtual servers, who are named behind the head.
 /// - Call `recipient` (fields `virtual-server`, `size`; the request is the users, one in a line): `ok`, `full`,
 ///   `retry WHY`, or `answer CODE ENHANCED TEXT` for the address of a public folder that is gone. To a call with
-///   the field `unlimited`, that word is the answer if none of them has a quota.
+///   the field `unlimited`, that word is the answer if none of them has a quota. For `delivery` see [RoomCheck].
 /// - Call `outgoing`: the same for a message that others get outside the cluster; `answer CODE ENHANCED TEXT` if it is
 ///   not taken for them.
 /// - Call `heard` (field `virtual-server`; the request is one answer in a line: key, space, delivery id): which answers
@@ -95,8 +96,7 @@ public final class DeliverService implements LinkService {
                 Optional<Answer> refusal =
                         head.kind().equals(OUTGOING) ? outgoing.refusal(virtualServer) : Optional.empty();
                 yield refusal.map(answer -> ANSWER + answer.line())
-                        .orElseGet(() ->
-                                room(virtualServer, lines, size, head.fields().containsKey(UNLIMITED)))
+                        .orElseGet(() -> room(virtualServer, lines, size, head.fields()))
                         .getBytes(StandardCharsets.UTF_8);
             }
             case HEARD -> {
@@ -133,15 +133,16 @@ public final class DeliverService implements LinkService {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    private String room(String virtualServer, List<String> users, long size, boolean knowsUnlimited) {
+    private String room(String virtualServer, List<String> users, long size, Map<String, String> fields) {
         Optional<Served> served = stores.apply(virtualServer);
         if (served.isEmpty()) {
             return RETRY + virtualServer + " is not on this node";
         }
         try {
-            return Targets.refusal(served.get().store(), quotas, users, size)
+            return RoomCheck.in(served.get().store(), quotas, users, size, fields.getOrDefault(RoomCheck.DELIVERY, ""))
                     .map(answer -> answer.equals(Answer.OVER_QUOTA) ? "full" : ANSWER + answer.line())
-                    .orElseGet(() -> knowsUnlimited && Targets.unlimited(quotas, users) ? UNLIMITED : "ok");
+                    .orElseGet(
+                            () -> fields.containsKey(UNLIMITED) && Targets.unlimited(quotas, users) ? UNLIMITED : "ok");
         } catch (StoreException e) {
             return RETRY + e.getMessage();
         }

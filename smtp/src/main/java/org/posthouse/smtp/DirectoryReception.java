@@ -2,11 +2,14 @@ package org.posthouse.smtp;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
+import org.posthouse.session.Login;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +18,8 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryReception.class);
 
     static final Answer NO_DIRECTORY = new Answer(451, "4.3.0", "the directory does not answer now, try again later");
+
+    private static final RecipientAnswer FULL = new RecipientAnswer.Refused(Answer.OVER_QUOTA);
 
     private final AddressBook addresses;
 
@@ -33,8 +38,9 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
         }
         return switch (place) {
             case RecipientPlace.Nowhere(Answer answer) -> new RecipientAnswer.Refused(answer);
-            case RecipientPlace.Local local -> room(local, declaredSize);
-            case RecipientPlace.Several(List<RecipientPlace.Local> places) -> several(places, declaredSize);
+            case RecipientPlace.Local local -> unlessAllFull(roomForSome(local, declaredSize));
+            case RecipientPlace.Several(List<RecipientPlace.Local> places) ->
+                unlessAllFull(several(places, declaredSize));
             case RecipientPlace.Outside() when user.isEmpty() -> new RecipientAnswer.Refused(Answer.RELAYING_DENIED);
             case RecipientPlace.Outside() -> outside(user, address, declaredSize);
         };
@@ -70,7 +76,7 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
     RecipientAnswer several(List<RecipientPlace.Local> places, long declaredSize) {
         List<RecipientAnswer.Accepted> all = new ArrayList<>();
         for (RecipientPlace.Local place : places) {
-            switch (room(place, declaredSize)) {
+            switch (roomForSome(place, declaredSize)) {
                 case RecipientAnswer.Accepted accepted -> all.add(accepted);
                 case RecipientAnswer other -> {
                     return other;
@@ -78,6 +84,63 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
             }
         }
         return new RecipientAnswer.Several(List.copyOf(all));
+    }
+
+    /// As [#room], but full mailboxes are accepted too if there is a queue in which their copies can wait.
+    final RecipientAnswer roomForSome(RecipientPlace.Local local, long declaredSize) {
+        RecipientAnswer answer = room(local, declaredSize);
+        if (!answer.equals(FULL)) {
+            return answer;
+        }
+        String server = local.virtualServer();
+        RecipientPlace.Local queued = new RecipientPlace.Local(server, List.of(), local.users());
+        if (room(queued, declaredSize) instanceof RecipientAnswer.Refused refused) {
+            return refused.answer().temporary() ? refused : FULL;
+        }
+        Set<String> full = new LinkedHashSet<>();
+        return findFull(server, local.users(), declaredSize, full)
+                .orElseGet(() -> new RecipientAnswer.Accepted(
+                        server,
+                        local.users().stream()
+                                .filter(user -> !full.contains(user))
+                                .toList(),
+                        local.outside(),
+                        List.copyOf(full)));
+    }
+
+    /// Bisects users of whom at least one is full, since an owner answers only for a whole group.
+    ///
+    /// @return a refusal for any other reason
+    private Optional<RecipientAnswer> findFull(String server, List<String> users, long size, Set<String> full) {
+        if (users.size() <= 1) {
+            full.addAll(users);
+            return Optional.empty();
+        }
+        int middle = users.size() / 2;
+        for (List<String> half : List.of(users.subList(0, middle), users.subList(middle, users.size()))) {
+            RecipientAnswer answer = room(new RecipientPlace.Local(server, half), size);
+            Optional<RecipientAnswer> refusal = answer.equals(FULL)
+                    ? findFull(server, half, size, full)
+                    : Optional.of(answer).filter(RecipientAnswer.Refused.class::isInstance);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// If nobody would get the message now, it waits at its sender.
+    private static RecipientAnswer unlessAllFull(RecipientAnswer answer) {
+        return allFull(answer) ? FULL : answer;
+    }
+
+    private static boolean allFull(RecipientAnswer answer) {
+        return switch (answer) {
+            case RecipientAnswer.Accepted place ->
+                place.users().isEmpty() && place.outside().isEmpty();
+            case RecipientAnswer.Several(var places) -> places.stream().allMatch(DirectoryReception::allFull);
+            case RecipientAnswer.Refused _ -> false;
+        };
     }
 
     /// Whether the mailboxes' virtual server can be reached, has room for the message, and sends outside what is to go

@@ -32,8 +32,20 @@ public record Envelope(
     /// @param users whose INBOX it leads to
     /// @param outside addresses of other domains that it leads to
     /// @param attributes what RCPT said besides; all that it leads to have them
+    /// @param full users whose copies wait in the queue until their mailboxes have room
     public record Recipient(
-            String address, String virtualServer, List<String> users, List<String> outside, Attributes attributes) {
+            String address,
+            String virtualServer,
+            List<String> users,
+            List<String> outside,
+            Attributes attributes,
+            List<String> full) {
+        /// One without full mailboxes.
+        public Recipient(
+                String address, String virtualServer, List<String> users, List<String> outside, Attributes attributes) {
+            this(address, virtualServer, users, outside, attributes, List.of());
+        }
+
         /// One without attributes.
         public Recipient(String address, String virtualServer, List<String> users, List<String> outside) {
             this(address, virtualServer, users, outside, Attributes.NONE);
@@ -68,6 +80,22 @@ public record Envelope(
         return new Envelope(deliveryId, sender, recipients, received, virtualServer, attributes.with(more));
     }
 
+    /// The same with some recipients marked [Attributes#BLIND].
+    Envelope withBlindCopies(Set<String> addresses) {
+        List<Recipient> marked = recipients.stream()
+                .map(each -> addresses.contains(each.address())
+                        ? new Recipient(
+                                each.address(),
+                                each.virtualServer(),
+                                each.users(),
+                                each.outside(),
+                                each.attributes().with(Attributes.BLIND),
+                                each.full())
+                        : each)
+                .toList();
+        return new Envelope(deliveryId, sender, marked, received, virtualServer, attributes);
+    }
+
     /// Whether recipients are on several virtual servers.
     boolean spread() {
         String first = recipients.getFirst().virtualServer();
@@ -83,30 +111,37 @@ public record Envelope(
                 users.addAll(recipient.users());
             }
         }
-        confirmed().keySet().forEach(users::remove);
+        queuedHere().keySet().forEach(users::remove);
         return List.copyOf(users);
     }
 
-    /// Users of the virtual server of whose delivery the sender wants to be told.
-    private Map<String, Action.Onward> confirmed() {
-        Map<String, Action.Onward> confirmed = new LinkedHashMap<>();
+    /// Users of the virtual server who get it through the queue, which confirms deliveries and labels blind copies.
+    private Map<String, Action.Onward> queuedHere() {
+        Map<String, Action.Onward> queued = new LinkedHashMap<>();
         for (Recipient recipient : recipients) {
             if (recipient.virtualServer().equals(virtualServer)
-                    && Dsn.wants(recipient.attributes(), Dsn.Event.SUCCESS)) {
+                    && (confirms(recipient.attributes())
+                            || recipient.attributes().has(Attributes.BLIND))) {
                 Attributes marked = recipient.attributes().with(Dsn.HERE);
-                recipient
-                        .users()
-                        .forEach(user ->
-                                confirmed.putIfAbsent(user, new Action.Onward(recipient.address(), user, marked)));
+                for (String user : recipient.users()) {
+                    queued.merge(
+                            user,
+                            new Action.Onward(recipient.address(), user, marked),
+                            (first, next) -> confirms(first.attributes()) ? first : next);
+                }
             }
         }
-        return confirmed;
+        return queued;
     }
 
-    /// Who gets it through the queue, each once: those to be confirmed, on other virtual servers, and outside.
+    private static boolean confirms(Attributes recipient) {
+        return Dsn.wants(recipient, Dsn.Event.SUCCESS);
+    }
+
+    /// Who gets it through the queue, each once: [#queuedHere], other virtual servers, outside, full mailboxes.
     List<Action.Onward> onward() {
         Set<String> users = new LinkedHashSet<>();
-        List<Action.Onward> onward = new ArrayList<>(confirmed().values());
+        List<Action.Onward> onward = new ArrayList<>(queuedHere().values());
         for (Recipient recipient : recipients) {
             List<String> elsewhere = new ArrayList<>(recipient.outside());
             if (!recipient.virtualServer().equals(virtualServer)) {
@@ -115,6 +150,15 @@ public record Envelope(
             for (String user : elsewhere) {
                 if (users.add(user)) {
                     onward.add(new Action.Onward(recipient.address(), user, recipient.attributes()));
+                }
+            }
+        }
+        recipients.forEach(recipient -> users.addAll(recipient.users()));
+        for (Recipient recipient : recipients) {
+            for (String user : recipient.full()) {
+                if (users.add(user)) {
+                    onward.add(new Action.Onward(
+                            recipient.address(), user, recipient.attributes().with(Attributes.AWAITS_ROOM)));
                 }
             }
         }

@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import org.posthouse.mail.SenderTags;
 
 /// What makes two messages of a client the same message: envelope sender, and content as the client sent it, before
 /// trace headers.
@@ -35,7 +36,7 @@ record Likeness(String sender, String content) {
     }
 
     private UUID key(MessageDigest hash, String user) {
-        String text = String.join("\0", content, sender, user, MAILBOX);
+        String text = String.join("\0", content, SenderTags.strip(sender), user, MAILBOX);
         ByteBuffer bytes = ByteBuffer.wrap(hash.digest(text.getBytes(StandardCharsets.UTF_8)));
         return new UUID(bytes.getLong(), bytes.getLong());
     }

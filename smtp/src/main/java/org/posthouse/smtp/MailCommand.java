@@ -3,6 +3,7 @@ package org.posthouse.smtp;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.mailauth.Verdicts;
 import org.posthouse.mailstore.Attributes;
 
@@ -45,11 +46,15 @@ final class MailCommand {
         if (parameters.size() > session.options().sizeBytesMax()) {
             return DataCommand.tooBig(session);
         }
-        Answer refusal = senderRefusal(session, path.get().address());
+        // Bounces to a user come here, where no tagged address exists.
+        String sender = session.role() == SmtpRole.SUBMISSION
+                ? SenderTags.strip(path.get().address())
+                : path.get().address();
+        Answer refusal = senderRefusal(session, sender);
         if (refusal != null) {
             return refusal;
         }
-        session.transaction(new MailTransaction(path.get().address(), parameters.size(), parameters.smtpUtf8()));
+        session.transaction(new MailTransaction(sender, parameters.size(), parameters.smtpUtf8()));
         session.transaction().attribute(parameters.attributes());
         Optional<Answer> screened = session.server()
                 .checks()

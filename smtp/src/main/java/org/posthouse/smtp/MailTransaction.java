@@ -13,6 +13,7 @@ final class MailTransaction {
     private final List<Envelope.Recipient> recipients = new ArrayList<>();
     private Optional<Screening> screening = Optional.empty();
     private Attributes attributes = Attributes.NONE;
+    private int accepted;
 
     MailTransaction(String sender, long declaredSize, boolean smtpUtf8) {
         this.sender = sender;
@@ -43,6 +44,15 @@ final class MailTransaction {
 
     List<Envelope.Recipient> recipients() {
         return recipients;
+    }
+
+    /// How many RCPT commands were accepted. An alias adds to [#recipients] once for each virtual server.
+    int accepted() {
+        return accepted;
+    }
+
+    void countAccepted() {
+        accepted++;
     }
 
     Attributes attributes() {

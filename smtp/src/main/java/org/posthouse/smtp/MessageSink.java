@@ -1,6 +1,7 @@
 package org.posthouse.smtp;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.posthouse.mailstore.Attributes;
 
@@ -22,6 +23,9 @@ public interface MessageSink extends AutoCloseable {
 
     /// Adds to the envelope's attributes what the content has shown; to be said before [#finish].
     default void attribute(Attributes more) {}
+
+    /// Names recipients that get a copy of their own with `X-Original-To`; to be said before [#finish].
+    default void blindCopies(Set<String> addresses) {}
 
     /// Stores the message for all recipients, or for none.
     ///

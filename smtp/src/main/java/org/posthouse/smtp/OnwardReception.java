@@ -1,13 +1,9 @@
 package org.posthouse.smtp;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
@@ -17,7 +13,6 @@ import org.slf4j.LoggerFactory;
 /// others. Where an outcome is open it throws the [StoreException], since its client repeats by the delivery id.
 final class OnwardReception extends DirectoryReception {
     private static final Logger LOG = LoggerFactory.getLogger(OnwardReception.class);
-    private static final Duration ASK_WITHIN = Duration.ofSeconds(2);
 
     private final Submitter.Intake intake;
 
@@ -49,15 +44,8 @@ final class OnwardReception extends DirectoryReception {
         if (owner.isEmpty() || local.users().isEmpty()) {
             return Optional.empty();
         }
-        Opening question = new Opening(
-                DeliverService.RECIPIENT,
-                new TreeMap<>(Map.of("virtual-server", local.virtualServer(), "size", Long.toString(size))));
         try {
-            byte[] users = String.join("\n", local.users()).getBytes(StandardCharsets.UTF_8);
-            String said = new String(owner.get().call(question, users, ASK_WITHIN), StandardCharsets.UTF_8);
-            return said.startsWith(DeliverService.ANSWER)
-                    ? Optional.of(Answer.parse(said.substring(DeliverService.ANSWER.length())))
-                    : Optional.of(Answer.OVER_QUOTA).filter(_ -> said.equals("full"));
+            return RoomCheck.at(owner.get(), local.virtualServer(), local.users(), size, "");
         } catch (IOException e) {
             LOG.info("{} does not say whether it has room: {}", local.virtualServer(), e.toString());
             return Optional.empty();
@@ -69,14 +57,21 @@ final class OnwardReception extends DirectoryReception {
         Delivery delivery = Delivery.begin(
                 intake.store(), intake.outgoing(), intake.scanner().get(), envelope.attributes());
         return new MessageSink() {
+            private Envelope whole = envelope.at(intake.virtualServer());
+
             @Override
             public void write(byte[] bytes, int offset, int length) {
                 delivery.write(bytes, offset, length);
             }
 
             @Override
+            public void blindCopies(Set<String> addresses) {
+                whole = whole.withBlindCopies(addresses);
+            }
+
+            @Override
             public Answer finish(byte[] sha256) {
-                DeliveryHead head = DeliveryHead.of(envelope.at(intake.virtualServer()), 0);
+                DeliveryHead head = DeliveryHead.of(whole, 0);
                 boolean queue =
                         intake.outgoing().refusal(intake.virtualServer()).isEmpty();
                 return switch (delivery.finish(queue ? head : head.unconfirmed(), Action.Likeness.NONE)) {

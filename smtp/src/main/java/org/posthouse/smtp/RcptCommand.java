@@ -47,7 +47,7 @@ final class RcptCommand {
         String user = session.user() == null ? "" : session.user();
         return switch (recipient(session, user, full)) {
             case Reception.RecipientAnswer.Refused(Answer answer) -> answer;
-            case Reception.RecipientAnswer.Accepted(String virtualServer, var users, var outside) -> {
+            case Reception.RecipientAnswer.Accepted(String virtualServer, var users, var outside, var waiting) -> {
                 if (user.isEmpty()
                         && outside.stream()
                                 .flatMap(name -> Redirect.of(name).stream())
@@ -58,14 +58,16 @@ final class RcptCommand {
                 if (closed.isPresent()) {
                     yield closed.get();
                 }
-                before.add(new Envelope.Recipient(full, virtualServer, users, outside, attributes));
+                before.add(new Envelope.Recipient(full, virtualServer, users, outside, attributes, waiting));
+                transaction.countAccepted();
                 yield TAKEN;
             }
             case Reception.RecipientAnswer.Several(var places) -> {
                 for (var place : places) {
                     before.add(new Envelope.Recipient(
-                            full, place.virtualServer(), place.users(), place.outside(), attributes));
+                            full, place.virtualServer(), place.users(), place.outside(), attributes, place.full()));
                 }
+                transaction.countAccepted();
                 yield TAKEN;
             }
         };

@@ -54,7 +54,14 @@ public interface Reception {
         /// @param virtualServer holds the mailboxes, and takes in what goes outside
         /// @param users canonical addresses of the mailboxes' owners
         /// @param outside addresses of other domains
-        record Accepted(String virtualServer, List<String> users, List<String> outside) implements RecipientAnswer {
+        /// @param full users whose copies wait in the queue until their mailboxes have room
+        record Accepted(String virtualServer, List<String> users, List<String> outside, List<String> full)
+                implements RecipientAnswer {
+            /// No mailbox is full.
+            public Accepted(String virtualServer, List<String> users, List<String> outside) {
+                this(virtualServer, users, outside, List.of());
+            }
+
             /// Mailboxes alone.
             public Accepted(String virtualServer, List<String> users) {
                 this(virtualServer, users, List.of());

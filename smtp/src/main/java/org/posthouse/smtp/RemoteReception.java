@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.posthouse.link.Link;
@@ -92,7 +93,7 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
 
         Duration next() {
             Duration now = deadline;
-            deadline = now.multipliedBy(2);
+            deadline = min(now.multipliedBy(2), Duration.ofHours(1));
             return now;
         }
     }
@@ -268,6 +269,11 @@ public final class RemoteReception extends DirectoryReception implements AutoClo
         @Override
         public void attribute(Attributes more) {
             envelope = envelope.with(more);
+        }
+
+        @Override
+        public void blindCopies(Set<String> addresses) {
+            envelope = envelope.withBlindCopies(addresses);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package org.posthouse.smtp;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.posthouse.mailstore.Attributes;
 
@@ -24,6 +25,11 @@ abstract class SinkFilter implements MessageSink {
     @Override
     public void attribute(Attributes more) {
         next.attribute(more);
+    }
+
+    @Override
+    public void blindCopies(Set<String> addresses) {
+        next.blindCopies(addresses);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.posthouse.directory.Redirect;
@@ -12,6 +13,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.testkit.RefusedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,7 +87,7 @@ public final class StoreReception extends DirectoryReception implements AutoClos
         List<RecipientPlace.Local> here = places.stream()
                 .filter(place -> place.virtualServer().equals(virtualServer))
                 .toList();
-        RecipientAnswer answer = room(here.isEmpty() ? places.getFirst() : here.getFirst(), declaredSize);
+        RecipientAnswer answer = roomForSome(here.isEmpty() ? places.getFirst() : here.getFirst(), declaredSize);
         if (!(answer instanceof RecipientAnswer.Accepted accepted)) {
             return answer;
         }
@@ -142,6 +144,11 @@ public final class StoreReception extends DirectoryReception implements AutoClos
         @Override
         public void attribute(Attributes more) {
             envelope = envelope.with(more);
+        }
+
+        @Override
+        public void blindCopies(Set<String> addresses) {
+            envelope = envelope.withBlindCopies(addresses);
         }
 
         @Override

@@ -28,6 +28,7 @@ import org.posthouse.mail.MessageIds;
 import org.posthouse.mail.NewField;
 import org.posthouse.mail.NewPart;
 import org.posthouse.mail.Octets;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
@@ -91,7 +92,9 @@ public final class VacationReplies implements Outgoing {
 
     @Override
     public void delivered(MailStore store, Arrived message) {
-        if (message.attributes().has(Attributes.JUNK) || AutomaticMail.isFrom(message.sender())) {
+        if (message.attributes().has(Attributes.JUNK)
+                || message.attributes().senderSuspect()
+                || AutomaticMail.isFrom(SenderTags.strip(message.sender()))) {
             return;
         }
         for (String user : message.users()) {
@@ -122,7 +125,7 @@ public final class VacationReplies implements Outgoing {
         DirectoryImage plain = image.withoutForwards();
         Optional<String> own =
                 addressed(header).filter(each -> isOwn(plain, user, each)).findFirst();
-        if (own.isEmpty() || AutomaticMail.is(header) || isOwn(plain, user, sender)) {
+        if (own.isEmpty() || AutomaticMail.is(header) || isOwn(plain, user, SenderTags.strip(sender))) {
             return;
         }
         RecipientPlace place = RecipientPlace.of(Directory.resolve(image, sender));
@@ -179,7 +182,7 @@ public final class VacationReplies implements Outgoing {
     /// Empty if no reply is due.
     private Optional<Told> claim(MailStore store, String user, Vacation vacation, String sender) {
         String table = store.memos().tableOf(user);
-        String key = TOLD + hash(sender.toLowerCase(Locale.ROOT));
+        String key = TOLD + hash(SenderTags.strip(sender).toLowerCase(Locale.ROOT));
         Instant now = clock.instant();
         Optional<Told> before = Optional.ofNullable(
                         store.memos().read(table, key, key, 1).get(key))
@@ -215,7 +218,7 @@ public final class VacationReplies implements Outgoing {
         List<NewField> fields = new ArrayList<>(List.of(
                 new NewField("Return-Path", " <>"),
                 NewField.address("From", Addresses.withAsciiDomain(from)),
-                NewField.address("To", to),
+                NewField.address("To", SenderTags.strip(to)),
                 NewField.text(
                         "Subject",
                         vacation.subject()

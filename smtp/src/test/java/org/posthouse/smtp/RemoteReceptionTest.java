@@ -2,6 +2,7 @@ package org.posthouse.smtp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ class RemoteReceptionTest {
                 name -> name.equals("vs1")
                         ? Optional.of(new DeliverService.Served(store, Duration.ofHours(4), true, Optional::empty))
                         : Optional.empty(),
-                _ -> quota,
+                user -> user.startsWith("bob") ? 0 : quota,
                 _ -> refusal);
         n1 = new PipeLink("node:n1", service);
         n2 = new PipeLink("node:n2", service);
@@ -127,6 +128,8 @@ class RemoteReceptionTest {
                         new RecipientPlace.Several(List.of(
                                 new RecipientPlace.Local("vs1", List.of("ann@example.org")),
                                 new RecipientPlace.Local("vs2", List.of("cid@example.org"))));
+                    case "team@example.org" ->
+                        new RecipientPlace.Local("vs1", List.of("ann@example.org", "bob@example.org"));
                     case "later@example.org" -> throw new IOException("no node");
                     case "Eve@Far.Example" -> new RecipientPlace.Outside();
                     default -> new RecipientPlace.Nowhere(Answer.UNKNOWN_USER);
@@ -227,6 +230,19 @@ class RemoteReceptionTest {
                         FakeStore.Fate.COMMITTED_UNKNOWN,
                         FakeStore.Fate.NOT_OPEN,
                         FakeStore.Fate.COMMITTED_UNKNOWN));
+    }
+
+    @Test
+    void aFullMemberOfAnAliasIsQueued() throws IOException {
+        quota = 10;
+        List<String> ann = List.of("ann@example.org");
+        try (RemoteReception reception = reception(PATIENT)) {
+            assertThat(reception.recipient("", "team@example.org", 11))
+                    .isEqualTo(new RecipientAnswer.Accepted("vs1", List.of("bob@example.org"), List.of(), ann));
+        }
+        assertThat(RoomCheck.at(n1, "vs1", ann, 11, "")).contains(Answer.OVER_QUOTA);
+        assertThat(RoomCheck.at(n1, "vs1", ann, 10, "id")).isEmpty();
+        assertThatThrownBy(() -> RoomCheck.at(n1, "vs2", ann, 10, "id")).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -375,9 +391,9 @@ class RemoteReceptionTest {
         // The owner that we were told of does not have it (any more).
         assertThat(reception(HASTY).recipient("", "cid@example.org", 0))
                 .isEqualTo(new RecipientAnswer.Refused(Answer.NO_OWNER));
-        assertThat(patient.recipient("", "all@example.org", 0))
+        assertThat(reception(HASTY).recipient("", "all@example.org", 0))
                 .as("all or none")
-                .isEqualTo(new RecipientAnswer.Refused(Answer.OVER_QUOTA));
+                .isEqualTo(new RecipientAnswer.Refused(Answer.NO_OWNER));
         store.open = false;
         assertThat(reception(HASTY).recipient("", "ann@example.org", 0))
                 .isEqualTo(new RecipientAnswer.Refused(Answer.NO_OWNER));

@@ -354,8 +354,9 @@ class SmtpServerTest {
                 SmtpClient client = server.connect()) {
             client.say("EHLO client.example").answer();
             client.say("AUTH PLAIN AGFubkBleGFtcGxlLm9yZwBzZWNyZXQ=").expect("235");
-            client.raw("MAIL FROM:<ann@example.org>\r\nRCPT TO:<team@example.org>\r\nDATA\r\n");
-            client.expect("250").expect("250").expect("354");
+            client.raw("MAIL FROM:<ann@example.org>\r\nRCPT TO:<team@example.org>\r\n");
+            client.raw("RCPT TO:<ann@example.org>\r\nDATA\r\n");
+            client.expect("250").expect("250").expect("250").expect("354");
             client.raw("To: x@example.org\r\nBcc: team@example.org,\r\n me\r\n\r\nBcc: y\r\n.\r\n")
                     .expect("250 2.0.0");
             assertThat(reception.onlyContent())

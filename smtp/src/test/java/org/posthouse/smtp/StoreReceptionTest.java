@@ -75,8 +75,9 @@ class StoreReceptionTest {
 
     private static String text(RecipientAnswer answered) {
         return switch (answered) {
-            case RecipientAnswer.Accepted(String virtualServer, var users, var outside) ->
-                virtualServer + " " + users + (outside.isEmpty() ? "" : " and outside " + outside);
+            case RecipientAnswer.Accepted(String virtualServer, var users, var outside, var full) ->
+                virtualServer + " " + users + (outside.isEmpty() ? "" : " and outside " + outside)
+                        + (full.isEmpty() ? "" : " and later " + full);
             case RecipientAnswer.Several(var places) ->
                 String.join(", ", places.stream().map(StoreReceptionTest::text).toList());
             case RecipientAnswer.Refused(Answer answer) -> answer.line().substring(0, 9);
@@ -95,6 +96,8 @@ class StoreReceptionTest {
         assertThat(recipient("others@example.org", 0)).isEqualTo("551 5.1.6");
         store.used = 400;
         assertThat(recipient("team@example.org", 100)).isEqualTo("vs1 [ann@example.org, bob@example.org]");
+        assertThat(recipient("team@example.org", 101)).isEqualTo("vs1 [ann@example.org] and later [bob@example.org]");
+        refusal = Optional.of(new Answer(550, "5.7.1", "no transport"));
         assertThat(recipient("team@example.org", 101)).isEqualTo("452 4.2.2");
         store.open = false;
         assertThat(recipient("ann@example.org", 0)).isEqualTo("451 4.3.2");

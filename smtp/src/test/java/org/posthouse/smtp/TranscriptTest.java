@@ -270,6 +270,10 @@ class TranscriptTest {
                     S: 250
                     C: RSET
                     S: 250
+                    C: MAIL FROM:<prvs=0123abcdef=ann@example.org>
+                    S: 250
+                    C: RSET
+                    S: 250
                     C: MAIL FROM:<bob@example.org>
                     S: 553 5.7.1
                     C: MAIL FROM:<ann@elsewhere.example>

@@ -114,6 +114,16 @@ class VacationRepliesTest {
     }
 
     @Test
+    void aNewTagMakesNoNewSender() throws IOException {
+        List<String> senders = List.of(
+                "prvs=0001abcdef=" + stranger, "prvs=0002abcdef=" + stranger, "prvs=0001abcdef=no-reply@far.example");
+        for (String sender : senders) {
+            write(sender, TO_ANN);
+        }
+        assertThat(senders).map(sender -> repliesTo(sender).size()).containsExactly(1, 0, 0);
+    }
+
+    @Test
     void automaticMailAndSpamGetNoReply() throws IOException {
         for (String field : List.of(
                 "Auto-Submitted: auto-replied",
@@ -131,6 +141,8 @@ class VacationRepliesTest {
             assertThat(repliesTo(sender)).as(sender).isEmpty();
         }
         write(stranger, "To: team@example.org, somebody@far.example");
+        attributes = Attributes.NONE.with(Attributes.FORGED);
+        write(stranger, TO_ANN);
         attributes = Attributes.NONE.with(Attributes.JUNK);
         write(stranger, TO_ANN);
         assertThat(repliesTo(stranger)).isEmpty();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Queued;
 
@@ -24,7 +25,7 @@ final class Deliveries {
 
     /// Tries its recipients at a domain.
     Attempt.Result attempt(Queued message, String domain, boolean expired) {
-        return new Attempt(tools, message).at(of(domain), expired);
+        return new Attempt(tools, BouncedOriginal.hide(message)).at(of(domain), expired);
     }
 
     /// Gives up its recipients at a domain that has been silent all the time.
@@ -50,7 +51,14 @@ final class Deliveries {
                         DEADLINE);
     }
 
+    /// What is tried in one attempt: a domain, or by itself a full mailbox or a blind copy.
+    static String destination(Action.Onward whom) {
+        return QueueView.domain(whom)
+                + (whom.attributes().has(Attributes.AWAITS_ROOM) ? " full " + whom.user() : "")
+                + (whom.attributes().has(Attributes.BLIND) ? " blind " + whom.address() : "");
+    }
+
     private static Predicate<Action.Onward> of(String domain) {
-        return each -> QueueView.domain(each).equals(domain);
+        return each -> destination(each).equals(domain);
     }
 }

@@ -5,15 +5,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.posthouse.directory.Redirect;
+import org.posthouse.directory.Redirects;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.Dsn;
 import org.posthouse.smtp.Trace;
 import org.posthouse.transport.StatusNotification.Kind;
@@ -22,20 +32,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Decides whether a sender is told something, and makes the notification: what is to be stored with the entry that
-/// says why. Nobody is told who has asked not to be (RFC 3461 section 4.1), nor the empty sender.
+/// says why. Nobody is told who has asked not to be (RFC 3461 section 4.1), nor an empty or forged sender, nor
+/// about a forward that keeps a copy. What fails without a bounce is [Undeliverable].
 final class DeliveryNotices {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryNotices.class);
     private static final int HEADER_BYTES_MAX = 64 << 10;
     /// Of a larger message the header is returned, whatever was asked (RFC 3461 section 6.2).
     private static final int RETURNED_BYTES_MAX = 128 << 10;
 
-    private final Postmaster postmaster;
+    private static final String STATUS = ".status.";
 
-    DeliveryNotices(Postmaster postmaster) {
+    private final Postmaster postmaster;
+    private final Redirects redirects;
+
+    DeliveryNotices(Postmaster postmaster, Redirects redirects) {
+        this.redirects = redirects;
         this.postmaster = postmaster;
     }
 
-    /// Tells who does not get a message.
+    /// Bounces or keeps a message for those who do not get it. An entry queues one message; any others are queued here,
+    /// before it, under ids by which the store knows a repeat.
+    ///
+    /// @throws StoreException if the message must stay in the queue
     Optional<Action.Enqueue> failed(Queued message, List<Recipient> recipients) {
         recipients.forEach(each -> LOG.info(
                 "{} from <{}> is not delivered to <{}>: {}",
@@ -43,7 +61,51 @@ final class DeliveryNotices {
                 message.sender(),
                 each.whom().user(),
                 each.told()));
-        return notice(message, Kind.FAILED, recipients, Optional.empty());
+        List<Action.Enqueue> mails = new ArrayList<>();
+        recipients.stream()
+                .collect(Collectors.groupingBy(
+                        each -> Map.entry(Expansion.forwardOf(message, each.whom()), tells(message, Kind.FAILED, each)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .forEach(alike -> mails.addAll(notice(message, Kind.FAILED, alike, Optional.empty())
+                        .map(List::of)
+                        .orElseGet(() -> new Undeliverable(postmaster, redirects, message, alike).keep())));
+        mails.removeIf(
+                mail -> postmaster.store().deliveries().reached(0, mail.local().deliveryId()));
+        while (mails.size() > 1) {
+            postmaster.send(mails.removeFirst());
+        }
+        return mails.stream().findFirst();
+    }
+
+    /// The id of the message that a bounce reports on; the bounce's own if it was forwarded since.
+    static String reportedId(Queued bounce) {
+        return bounce.deliveryId().split(Pattern.quote(STATUS), 2)[0];
+    }
+
+    private static boolean tells(Queued message, Kind kind, Recipient recipient) {
+        return !message.sender().isEmpty()
+                && !message.attributes().senderSuspect()
+                && Dsn.wants(recipient.whom().attributes(), kind.event)
+                && Expansion.forwardOf(message, recipient.whom())
+                        .filter(Redirect::keepsCopy)
+                        .isEmpty();
+    }
+
+    /// Other servers quote the address that a forward leads to, which is private.
+    private static Recipient redacted(Recipient recipient) {
+        Answer answer = recipient.told().answer();
+        String text = answer.text()
+                .replaceAll(
+                        "(?iu)" + Pattern.quote(recipient.whom().user()),
+                        Matcher.quoteReplacement(recipient.whom().address()));
+        return new Recipient(
+                recipient.whom(),
+                new Told(
+                        new Answer(answer.code(), answer.enhanced(), text),
+                        recipient.told().server()),
+                recipient.expired());
     }
 
     /// Tells who has not got it yet.
@@ -54,10 +116,8 @@ final class DeliveryNotices {
     /// Tells who has it, or for whom it has gone where nobody will tell. It never fails: that a message is delivered
     /// has to be noted with or without.
     Optional<Action.Enqueue> succeeded(Queued message, Kind kind, List<Recipient> recipients) {
-        try { // the sender of junk is probably forged
-            return message.attributes().has(Attributes.JUNK)
-                    ? Optional.empty()
-                    : notice(message, kind, recipients, Optional.empty());
+        try {
+            return notice(message, kind, recipients, Optional.empty());
         } catch (StoreException e) {
             LOG.warn("The sender of {} is not told of its delivery: {}", message.deliveryId(), e.getMessage());
             return Optional.empty();
@@ -72,10 +132,10 @@ final class DeliveryNotices {
 
     private Optional<Action.Enqueue> notice(
             Queued message, Kind kind, List<Recipient> all, Optional<Instant> triedUntil) {
-        List<Recipient> wanted = all.stream()
-                .filter(each -> Dsn.wants(each.whom().attributes(), kind.event))
-                .toList();
-        if (message.sender().isEmpty() || wanted.isEmpty()) {
+        List<Recipient> wanted =
+                all.stream().filter(each -> tells(message, kind, each)).toList();
+        Optional<Postmaster.Route> route = wanted.isEmpty() ? Optional.empty() : postmaster.route(message.sender());
+        if (route.isEmpty()) {
             return Optional.empty();
         }
         // A recipient is done with once, so the id is unique.
@@ -83,7 +143,7 @@ final class DeliveryNotices {
         String id = message.deliveryId()
                 + (kind == Kind.DELAYED
                         ? ".delay"
-                        : ".status."
+                        : STATUS
                                 + Long.toHexString(UUID.nameUUIDFromBytes(whom.getBytes(UTF_8))
                                         .getLeastSignificantBits()));
         boolean secret = message.attributes().has(Attributes.REQUIRE_TLS); // RFC 8689 section 5
@@ -91,15 +151,42 @@ final class DeliveryNotices {
                 && !secret
                 && message.length() <= RETURNED_BYTES_MAX
                 && message.attributes().get(Dsn.RET).orElse("").equals("FULL");
-        byte[] text = new StatusNotification(postmaster.hostName(), message, kind, wanted, triedUntil)
+        List<Recipient> shown = wanted.stream().map(DeliveryNotices::redacted).toList();
+        byte[] text = new StatusNotification(postmaster.hostName(), message, kind, shown, triedUntil)
                 .text(
                         postmaster.header(id, message.sender(), kind.subject + ": your message", "auto-replied"),
                         returned(message, whole),
                         whole);
-        Optional<Action.Enqueue> mail = postmaster.mail(
-                id, message.sender(), text, secret ? Attributes.NONE.with(Attributes.REQUIRE_TLS) : Attributes.NONE);
-        mail.ifPresent(_ -> Trace.note(message, Trace.Event.NOTIFIED, List.of(message.sender()), kind.subject));
-        return mail;
+        Attributes attributes = secret ? Attributes.NONE.with(Attributes.REQUIRE_TLS) : Attributes.NONE;
+        boolean carries = kind == Kind.FAILED && redirects.hasNeighboursLevel() && needsOriginal(message, route.get());
+        if (carries) {
+            attributes = attributes.with(new Undeliverable(postmaster, redirects, message, wanted).forBounce());
+        } else if (kind == Kind.FAILED) {
+            attributes = attributes.with(Undeliverable.BOUNCE);
+        }
+        NewBody body = postmaster.body(out -> {
+            out.write(text);
+            if (carries) {
+                BouncedOriginal.copy(postmaster.store(), message, out);
+            }
+        });
+        Trace.note(message, Trace.Event.NOTIFIED, List.of(message.sender()), kind.subject);
+        return Optional.of(postmaster.mail(id, route.get(), body, attributes));
+    }
+
+    /// Not if the bounce ends in a mailbox anyway, as for a user who forwards. Nor for a list, whose owner is a user:
+    /// it would store the message again for each domain that fails.
+    private static boolean needsOriginal(Queued message, Postmaster.Route route) {
+        boolean list = message.attributes()
+                .get(Attributes.FORWARDED_BY)
+                .flatMap(Redirect::of)
+                .filter(by -> by.kind() == Redirect.Kind.LIST)
+                .isPresent();
+        return !list
+                && route.targets().isEmpty()
+                && route.onward().stream()
+                        .flatMap(each -> Redirect.of(each.user()).stream())
+                        .noneMatch(Redirect::ofUser);
     }
 
     /// The message or its header, as an octet string.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.posthouse.cluster.MailingList;
 import org.posthouse.directory.Redirect;
 import org.posthouse.directory.Redirects;
@@ -29,7 +30,11 @@ final class Expansion {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final String LOOP = "X-Posthouse-Loop";
-    private static final String KEPT = "X-Posthouse-Not-Forwarded";
+
+    /// An attribute of a recipient: the name of the further user's forward that led to it.
+    private static final String VIA = "via";
+
+    static final String KEPT = "X-Posthouse-Not-Forwarded";
     private static final String JUNK_STAYS = "junk does not leave the cluster";
 
     private final MailStore store;
@@ -60,7 +65,7 @@ final class Expansion {
         Optional<String> obstacle = obstacle(behind, recipients);
         if (obstacle.isEmpty()) {
             Action.Enqueue next =
-                    behind.list().isPresent() ? distributed(behind.list().get(), recipients) : forwarded(recipients);
+                    behind.list().isPresent() ? distributed(behind, recipients) : forwarded(behind, recipients);
             Trace.note(
                     message,
                     Trace.Event.FORWARDED,
@@ -82,9 +87,9 @@ final class Expansion {
                     message.sender(),
                     field,
                     _ -> false,
-                    onward(List.of(behind.keeper().get())),
+                    onward(behind, List.of(behind.keeper().get())),
                     message.attributes())));
-        } else if (junk || redirect.kind() == Redirect.Kind.COPY || redirect.kind() == Redirect.Kind.BOUNCE) {
+        } else if (redirect.keepsCopy()) {
             commit(Optional.empty());
         } else {
             return Optional.of(Told.here(554, recipients.isEmpty() ? "5.1.1" : "5.4.6", obstacle.get()));
@@ -117,34 +122,69 @@ final class Expansion {
         return Optional.empty();
     }
 
-    private Action.Enqueue forwarded(List<String> recipients) throws IOException {
+    private Action.Enqueue forwarded(Expanded behind, List<String> recipients) throws IOException {
         String sender = redirect.kind() == Redirect.Kind.BOUNCE ? "" : message.sender();
-        return copy(sender, loopField(), _ -> false, onward(recipients), message.attributes());
+        return copy(sender, loopField(), _ -> false, onward(behind, recipients), message.attributes());
     }
 
     /// Notifications name the address that the sender wrote to.
-    private List<Action.Onward> onward(List<String> recipients) {
+    private List<Action.Onward> onward(Expanded behind, List<String> recipients) {
+        // The next server must not confirm delivery to a sender whom we would not tell.
+        Attributes attributes = redirect.keepsCopy() || message.attributes().senderSuspect()
+                ? whom.attributes().without(Dsn.NOTIFY)
+                : whom.attributes();
         return recipients.stream()
-                .map(each -> recipient(whom.address(), each, whom.attributes()))
+                .map(each -> recipient(behind, whom.address(), each, attributes))
                 .toList();
     }
 
     /// A list is the end of the sender's envelope (RFC 5321 section 3.9.2, RFC 3461 section 5.2.7.1).
-    private Action.Enqueue distributed(MailingList list, List<String> members) throws IOException {
-        Attributes attributes = message.attributes().without(Dsn.RET, Dsn.ENVID);
+    private Action.Enqueue distributed(Expanded behind, List<String> members) throws IOException {
+        MailingList list = behind.list().orElseThrow();
+        Attributes attributes = message.attributes().without(Dsn.RET, Dsn.ENVID, Attributes.FORGED);
         return copy(
                 list.ownerAddress(),
                 loopField() + ListFields.of(list),
                 ListFields::isOne,
                 members.stream()
-                        .map(each -> recipient(each, each, Attributes.NONE))
+                        .map(each -> recipient(behind, member(behind, each), each, Attributes.NONE))
                         .toList(),
                 ListFields.areSigned(header) ? attributes.without(Attributes.DKIM_ALIGNED) : attributes);
     }
 
-    private Action.Onward recipient(String given, String name, Attributes attributes) {
+    /// A list's owner knows members by their addresses here, not by where they forward to.
+    private static String member(Expanded behind, String name) {
+        return Optional.ofNullable(behind.forwards().get(name))
+                .map(Redirect::address)
+                .orElse(name);
+    }
+
+    private Action.Onward recipient(Expanded behind, String given, String name, Attributes inherited) {
+        Attributes attributes = redirects.isOurs(name) ? inherited : inherited.without(Attributes.BLIND);
+        Redirect via = behind.forwards().get(name);
+        if (via != null && via.keepsCopy()) {
+            // It shares its envelope sender with others, so a later bounce cannot be directed to its user.
+            attributes = attributes.with(VIA, via.name()).with(Dsn.NOTIFY, "NEVER");
+        } else if (via != null && !redirect.keepsCopy()) {
+            attributes = attributes.with(VIA, via.name());
+        }
         return new Action.Onward(
-                given, name, redirects.isOnOldServer(name) ? attributes.with(QueueView.OLD_SERVER) : attributes);
+                given,
+                name,
+                redirects.isOnOldServer(name)
+                        ? attributes.without(Attributes.BLIND).with(QueueView.OLD_SERVER)
+                        : attributes);
+    }
+
+    /// The user's forward that a queued recipient is, or came from.
+    static Optional<Redirect> forwardOf(Queued message, Action.Onward whom) {
+        return Stream.of(
+                        Optional.of(whom.user()),
+                        whom.attributes().get(VIA),
+                        message.attributes().get(Attributes.FORWARDED_BY))
+                .flatMap(name -> name.flatMap(Redirect::of).stream())
+                .filter(Redirect::ofUser)
+                .findFirst();
     }
 
     private Action.Enqueue copy(
@@ -154,8 +194,12 @@ final class Expansion {
                 InputStream in = header.open(
                         "Return-Path: <" + sender + ">\r\n" + fields, dropped.or("return-path"::equals), "")) {
             in.transferTo(upload);
+            if (BouncedOriginal.isIn(message)) {
+                BouncedOriginal.copy(store, message, upload);
+            }
             return new Action.Enqueue(
-                    new Action.Deliver(id(), List.of(), upload.finish(), message.stamp()),
+                    new Action.Deliver(
+                            id(message.deliveryId(), whom.user()), List.of(), upload.finish(), message.stamp()),
                     sender,
                     onward,
                     attributes.with(Attributes.FORWARDED_BY, redirect.name()));
@@ -168,8 +212,8 @@ final class Expansion {
     }
 
     /// Begins with the id that the door gave, and does not grow from step to step.
-    private String id() {
-        return message.deliveryId().split("\\.", 2)[0] + "." + hash(message.deliveryId() + " " + whom.user());
+    static String id(String parent, String purpose) {
+        return parent.split("\\.", 2)[0] + "." + hash(parent + " " + purpose);
     }
 
     private String loopField() {

@@ -81,7 +81,12 @@ final class Forwarded {
 
     /// Of the envelope; the same at each try, as greylisting wants it.
     String sender() throws IOException {
-        return redirects.sender(message.sender(), by.address(), Instant.ofEpochMilli(message.enteredMillis()));
+        Instant arrived = Instant.ofEpochMilli(message.enteredMillis());
+        // The next server may accept the message and bounce it later.
+        boolean bounceStays = by.keepsCopy() || message.attributes().senderSuspect();
+        return bounceStays && !message.sender().isEmpty()
+                ? redirects.localSender(by, arrived)
+                : redirects.sender(message.sender(), by.address(), arrived);
     }
 
     InputStream open() throws IOException {

@@ -3,15 +3,22 @@ package org.posthouse.transport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.directory.Redirects;
 import org.posthouse.link.Link;
+import org.posthouse.mail.Octets;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.Answer;
 import org.posthouse.smtp.HandOver;
+import org.posthouse.smtp.OriginalRecipients;
+import org.posthouse.smtp.RoomCheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,29 +28,46 @@ final class Onward {
     private static final Logger LOG = LoggerFactory.getLogger(Onward.class);
     private static final Duration ATTEMPT = Duration.ofSeconds(10);
     private static final int BLOCK_BYTES = 32 << 10;
+    private static final Answer FULL =
+            new Answer(452, "4.2.2", "one mailbox behind this address is full; the others are not affected");
 
     private final MailStore from;
     private final Ways ways;
+    private final Redirects redirects;
 
-    Onward(MailStore from, Ways ways) {
+    Onward(MailStore from, Ways ways, Redirects redirects) {
+        this.redirects = redirects;
         this.from = from;
         this.ways = ways;
     }
 
     /// Tries once.
     ///
+    /// @param users all of one [Deliveries#destination]
     /// @return the answer; empty if there is none yet
     Optional<Answer> bring(Queued message, String virtualServer, List<String> users) {
+        Action.Onward first = message.onward().stream()
+                .filter(each -> each.user().equals(users.getFirst()))
+                .findFirst()
+                .orElseThrow();
+        // An owner of an earlier release would repeat the delivery with other bytes.
+        boolean blind = first.attributes().has(Attributes.BLIND) && redirects.hasNeighboursLevel();
+        byte[] field = (blind ? OriginalRecipients.field(first.address()) : "").getBytes(StandardCharsets.UTF_8);
         HandOver.Message sent = new HandOver.Message(
                 message.deliveryId(),
                 virtualServer,
                 message.sender(),
                 users,
                 message.stamp(),
-                message.length(),
-                message.attributes(),
-                out -> copy(message, out));
+                message.length() + field.length,
+                BouncedOriginal.without(message.attributes()),
+                out -> copy(message, field, out));
         try {
+            Optional<Answer> refusal =
+                    first.attributes().has(Attributes.AWAITS_ROOM) ? checkRoom(sent) : Optional.empty();
+            if (refusal.isPresent()) {
+                return refusal.map(answer -> answer.temporary() ? FULL : answer);
+            }
             Optional<MailStore> here = ways.here(virtualServer);
             if (here.isPresent()) {
                 // What is in its own queue has come through its own door.
@@ -61,10 +85,28 @@ final class Onward {
         }
     }
 
-    private void copy(Queued message, OutputStream out) throws IOException {
+    private Optional<Answer> checkRoom(HandOver.Message message) throws IOException {
+        String server = message.virtualServer();
+        Optional<MailStore> here = ways.here(server);
+        if (here.isPresent()) {
+            return RoomCheck.in(here.get(), ways.quotas(), message.users(), message.length(), message.deliveryId());
+        }
+        Link owner = ways.owner(server).orElseThrow(() -> new IOException("no owner is known"));
+        return RoomCheck.at(owner, server, message.users(), message.length(), message.deliveryId());
+    }
+
+    /// @param field goes below the first line, which is Return-Path
+    private void copy(Queued message, byte[] field, OutputStream out) throws IOException {
         try (MailStore.Body body = from.bodies().open(message.bodyId());
                 InputStream in = body.stream(0, message.length())) {
             byte[] block = new byte[BLOCK_BYTES];
+            if (field.length > 0) {
+                int length = in.readNBytes(block, 0, block.length);
+                int line = Octets.of(block, 0, length).indexOf('\n') + 1;
+                out.write(block, 0, line);
+                out.write(field);
+                out.write(block, line, length - line);
+            }
             for (int taken = in.read(block); taken >= 0; taken = in.read(block)) {
                 out.write(block, 0, taken);
             }

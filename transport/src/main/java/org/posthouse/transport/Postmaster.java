@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.posthouse.directory.FolderAddress;
 import org.posthouse.mail.Flags;
+import org.posthouse.mail.SenderTags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
@@ -23,6 +24,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.smtp.AddressBook;
+import org.posthouse.smtp.HandOver;
 import org.posthouse.smtp.RecipientPlace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,6 +104,19 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
 
     /// What is to be stored so that somebody gets a message; empty if there is nobody of that address.
     Optional<Action.Enqueue> mail(String id, String to, byte[] text, Attributes attributes) {
+        return route(to).map(route -> mail(id, route, body(out -> out.write(text)), attributes));
+    }
+
+    Action.Enqueue mail(String id, Route route, NewBody body, Attributes attributes) {
+        return new Action.Enqueue(
+                new Action.Deliver(id, route.targets(), body, stamp()), "", route.onward(), attributes);
+    }
+
+    /// Who gets mail for an address at once, and who through the queue.
+    record Route(List<Action.Target> targets, List<Action.Onward> onward) {}
+
+    /// Empty if there is nobody of that address.
+    Optional<Route> route(String to) {
         List<String> here = List.of();
         List<String> elsewhere = List.of();
         switch (locate(to)) {
@@ -119,8 +134,11 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
             case RecipientPlace.Several several -> elsewhere = several.everybody();
             case RecipientPlace.Outside() -> elsewhere = List.of(to);
 
+            case RecipientPlace.Nowhere(var answer)
+            when answer.temporary() ->
+                throw new StoreException(StoreException.Kind.OVERLOADED, "<" + to + "> takes no mail now: " + answer);
             case RecipientPlace.Nowhere(var answer) -> {
-                LOG.warn("{} cannot be sent to <{}>: {}", id, to, answer);
+                LOG.warn("No mail can be sent to <{}>: {}", to, answer);
                 return Optional.empty();
             }
         }
@@ -129,16 +147,17 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
                 .toList();
         List<Action.Onward> onward =
                 elsewhere.stream().map(user -> new Action.Onward(to, user)).toList();
-        OffsetDateTime now = OffsetDateTime.ofInstant(clock.instant(), ZoneId.systemDefault());
-        Action.Stamp stamp =
-                new Action.Stamp(now.toEpochSecond(), now.getOffset().getTotalSeconds() / 60);
-        return Optional.of(
-                new Action.Enqueue(new Action.Deliver(id, targets, body(text), stamp), "", onward, attributes));
+        return Optional.of(new Route(targets, onward));
     }
 
-    private NewBody body(byte[] text) {
+    Action.Stamp stamp() {
+        OffsetDateTime now = OffsetDateTime.ofInstant(clock.instant(), ZoneId.systemDefault());
+        return new Action.Stamp(now.toEpochSecond(), now.getOffset().getTotalSeconds() / 60);
+    }
+
+    NewBody body(HandOver.Content content) {
         try (MailStore.Upload upload = store.upload()) {
-            upload.write(text);
+            content.copyTo(upload);
             return upload.finish();
         } catch (IOException e) {
             throw new StoreException(StoreException.Kind.UNKNOWN, "a message of the postmaster cannot be stored", e);
@@ -147,7 +166,11 @@ record Postmaster(String virtualServer, String hostName, MailStore store, Addres
 
     private RecipientPlace locate(String address) {
         try {
-            return addresses.locate(address);
+            RecipientPlace place = addresses.locate(address);
+            String untagged = SenderTags.strip(address);
+            return place instanceof RecipientPlace.Nowhere && !untagged.equals(address)
+                    ? addresses.locate(untagged)
+                    : place;
         } catch (IOException e) {
             throw new StoreException(
                     StoreException.Kind.OVERLOADED,

@@ -222,7 +222,7 @@ final class Scheduler implements AutoCloseable {
         read.swept = some.size() == SWEEP_MAX ? some.getLast().number() : read.emptyUpTo;
         add(some);
         for (Queued message : some) {
-            if (reading == read && !message.notes().held()) {
+            if (reading == read && !message.notes().held() && !Undeliverable.isKeptCopy(message)) {
                 age(message);
             }
         }
@@ -271,7 +271,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     private static DeliverySchedule.Key key(Queued message, Action.Onward whom) {
-        return new DeliverySchedule.Key(message.number(), QueueView.domain(whom));
+        return new DeliverySchedule.Key(message.number(), Deliveries.destination(whom));
     }
 
     private boolean older(Queued message, Duration age) {

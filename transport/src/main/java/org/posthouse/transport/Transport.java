@@ -103,9 +103,9 @@ public final class Transport implements AutoCloseable {
                 new Chore("tallies-" + virtualServer, SAVE_EVERY, owner, tallies::save),
                 new Chore("reports-" + virtualServer, LOOK_EVERY, owner, () -> reports.send(owner)),
                 new Chore("mta-sts-" + virtualServer, LOOK_EVERY, owner, () -> policies.renew(owner)));
-        DeliveryNotices notices = new DeliveryNotices(postmaster);
+        DeliveryNotices notices = new DeliveryNotices(postmaster, redirects);
         Attempt.Tools tools = new Attempt.Tools(
-                store, addresses, redirects, new Onward(store, ways), outside, notices, keys, replies);
+                store, addresses, redirects, new Onward(store, ways, redirects), outside, notices, keys, replies);
         this.scheduler =
                 new Scheduler(virtualServer, store, new Deliveries(tools, settings), connections, settings, clock);
         this.control = new QueueControl(virtualServer, tools, scheduler);

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.smtp.Outgoing;
+import org.posthouse.smtp.Quotas;
 import org.posthouse.smtp.ServerScanner;
 
 /// Where other virtual servers are.
@@ -20,6 +21,11 @@ public interface Ways {
     /// What hears of deliveries on this node.
     default Outgoing outgoing() {
         return Outgoing.NONE;
+    }
+
+    /// How much the users of this node's virtual servers may store.
+    default Quotas quotas() {
+        return _ -> 0;
     }
 
     /// The link to the node that owns a virtual server, as far as this node knows.

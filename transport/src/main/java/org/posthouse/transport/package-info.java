@@ -9,7 +9,8 @@
 /// - What leaves the cluster is sent once, but for one case: the other server had all of it, and its answer was
 ///   lost. That is logged as `answer lost` and counted, also when it was the owner that was lost.
 /// - What cannot be delivered, because the mailbox is gone, or after days of trying, becomes a delivery status
-///   notification (RFC 3464) to the envelope sender, by the same log entry that takes it off the queue.
+///   notification (RFC 3464) to the envelope sender, by the same log entry that takes it off the queue. What
+///   cannot be bounced either is kept (`Undeliverable`).
 /// - Nothing waits for anything else: neither one message that cannot go on, nor a site that is dead or slow,
 ///   holds up others.
 /// - No name in a stranger's DNS leads into the own network ([org.posthouse.dns.OwnNetwork]).

@@ -8,30 +8,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.posthouse.cluster.AddressingCommand;
-import org.posthouse.cluster.Change;
-import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Command;
-import org.posthouse.cluster.Connector;
-import org.posthouse.cluster.Coordinator;
-import org.posthouse.cluster.Decision;
-import org.posthouse.cluster.FirstPlan;
-import org.posthouse.cluster.Forward;
-import org.posthouse.cluster.MailFlowCommand;
-import org.posthouse.cluster.MailingList;
 import org.posthouse.cluster.MailingList.Posting;
 import org.posthouse.cluster.MovingUsers;
 import org.posthouse.cluster.UpdateRegistry;
-import org.posthouse.directory.Directory;
-import org.posthouse.directory.ExternalPasswords;
-import org.posthouse.directory.Redirects;
-import org.posthouse.directory.TokenVerifier;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderSettings;
 import org.posthouse.mailauth.DkimKey;
@@ -49,10 +33,7 @@ import org.posthouse.testkit.Wait;
 
 /// Forwards, lists and the hourly limit, from the reception through real stores to a server of the test.
 @Timeout(120)
-class ForwardingTest extends TransportFixture {
-    private static final String EVE = "eve@far.example";
-    private static final String HOME = "ann@home.example";
-    private static final String ALL = "all@example.org";
+class ForwardingTest extends DirectoryFixture {
     private static final String DOOR =
             "Authentication-Results: mx.example.org; arc=none\r\nReceived: from x by y with ESMTP\r\n";
     private static final String TEXT = "From: Eve <eve@far.example>\r\nSubject:  two  blanks\r\n\r\ntext \r\n";
@@ -60,58 +41,12 @@ class ForwardingTest extends TransportFixture {
     private static final Attributes BY_ANN = Attributes.NONE.with(Attributes.ACCOUNT, ANN);
     private static final DkimKey KEY = DkimKey.read("example.org", "s1", RsaKey.encoded());
 
-    private volatile ClusterImage image = ClusterImage.EMPTY;
-    private ScriptedServer server;
     private int ids;
 
     @BeforeEach
-    void cluster() throws IOException {
-        var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
-        var nodes = IntStream.of(1, 2, 3)
-                .mapToObj(n -> new FirstPlan.PlannedNode("n" + n, "127.0.0.1" + n, 1, 2, ""))
-                .toList();
-        var servers = List.of(new FirstPlan.PlannedServer("vs1", storage), new FirstPlan.PlannedServer("vs2", storage));
-        run(new Command.CreateCluster(new FirstPlan("id", "test", nodes, servers, List.of("example.org")).image(0)));
-        run(new Command.AddUser(ANN, "", Optional.of("vs1"), 0));
-        run(new Command.AddUser(CID, "", Optional.of("vs2"), 0));
-        redirects = new Redirects(() -> image, () -> image.directory(), () -> new byte[] {1}, () -> now);
-        directory = Optional.of(new Directory(
-                () -> image.directory(),
-                () -> image.directory(),
-                null,
-                () -> "",
-                TokenVerifier.NONE,
-                ExternalPasswords.NONE,
-                redirects));
-        server = new ScriptedServer(
-                "127.0.0.1",
-                0,
-                null,
-                (line, _) -> line.startsWith("EHLO")
-                        ? "250 takes any size"
-                        : line.startsWith("RCPT TO:<gone") ? "550 5.1.1 gone" : null);
-        way = WayOut.of(new WayOut.Mode.Relay("127.0.0.1", server.port(), false, Optional.empty()));
+    void sign() {
         keys.put("example.org", KEY);
         start();
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        server.close();
-    }
-
-    private void run(Command command) {
-        Decision decision = Coordinator.decide(image, command, 0);
-        assertThat(decision.reply().accepted()).as(decision.reply().message()).isTrue();
-        image = image.apply(new Change(image.version(), 0, decision.events())).image();
-    }
-
-    private void forward(String user, boolean copy, String... targets) {
-        run(new AddressingCommand.SetForward(new Forward(user, List.of(targets), copy)));
-    }
-
-    private void list(Posting posting, String... members) {
-        run(new AddressingCommand.AddList(new MailingList(ALL, ANN, posting, List.of(), List.of(members))));
     }
 
     private List<String> leadsTo(String address) throws IOException {
@@ -278,21 +213,6 @@ class ForwardingTest extends TransportFixture {
         assertThat(redirects.mayPost(ALL, CID, CID)).isFalse();
         assertThat(redirects.mayPost(ALL, ANN, ANN)).isTrue();
         assertThat(redirects.mayPost(ALL, EVE, "")).isTrue();
-    }
-
-    private void migrate() throws IOException {
-        run(new MailFlowCommand.AddConnector(
-                new Connector(
-                        "old",
-                        Connector.Kind.MIGRATION,
-                        List.of("example.org"),
-                        List.of("127.0.0.1:" + server.port()),
-                        Connector.Tls.OFFERED,
-                        "",
-                        "",
-                        List.of(),
-                        List.of()),
-                false));
     }
 
     @Test

@@ -87,10 +87,12 @@ enum TestCertificate {
 
     private Issued issued() {
         try {
-            if (!ISSUED.containsKey(this)) {
-                ISSUED.put(this, issue());
+            synchronized (ISSUED) { // test classes may run in parallel
+                if (!ISSUED.containsKey(this)) {
+                    ISSUED.put(this, issue());
+                }
+                return ISSUED.get(this);
             }
-            return ISSUED.get(this);
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw new AssertionError(e);
         }

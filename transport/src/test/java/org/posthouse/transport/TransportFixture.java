@@ -36,6 +36,7 @@ import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.replication.LocalLog;
 import org.posthouse.smtp.AddressBook;
+import org.posthouse.smtp.Quotas;
 import org.posthouse.smtp.RecipientPlace;
 
 /// Two real stores side by side, as if this node owned both virtual servers, one of them now and then.
@@ -65,6 +66,7 @@ abstract class TransportFixture {
     Optional<Directory> directory = Optional.empty();
     Transport.Settings settings = QUICK;
     Transport transport;
+    final Map<String, Long> quotas = new ConcurrentHashMap<>();
 
     @BeforeEach
     void begin() {
@@ -86,6 +88,7 @@ abstract class TransportFixture {
             transport.close();
         }
         groups.forEach(StorageGroup::close);
+        groups.clear();
     }
 
     AddressBook addresses() {
@@ -122,6 +125,11 @@ abstract class TransportFixture {
                     return Optional.of(vs1);
                 }
                 return reachable && virtualServer.equals("vs2") ? Optional.of(vs2) : Optional.empty();
+            }
+
+            @Override
+            public Quotas quotas() {
+                return user -> quotas.getOrDefault(user, 0L);
             }
 
             @Override
@@ -162,7 +170,11 @@ abstract class TransportFixture {
     }
 
     static List<String> inbox(MailStore store, String user) {
-        Optional<Mailbox> inbox = store.mailbox(user, "INBOX");
+        return texts(store, user, "INBOX");
+    }
+
+    static List<String> texts(MailStore store, String user, String name) {
+        Optional<Mailbox> inbox = store.mailbox(user, name);
         List<String> texts = new ArrayList<>();
         if (inbox.isEmpty()) {
             return texts;

@@ -1,0 +1,195 @@
+package org.posthouse.transport;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.directory.Redirect;
+import org.posthouse.directory.Redirects;
+import org.posthouse.mail.EncodedWords;
+import org.posthouse.mail.Headers;
+import org.posthouse.mail.Octets;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.Queued;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.smtp.Trace;
+import org.posthouse.transport.StatusNotification.Recipient;
+
+/// Keeps a message that can be neither delivered nor bounced, and tells whoever has it (P9): the forwarding user, or
+/// else the postmaster. If the postmaster's mailbox does not take it either, it stays in the queue.
+final class Undeliverable {
+    /// A flag of a bounce of ours.
+    static final String BOUNCE = "bounce";
+
+    /// A flag of a copy on its way to the mailbox that keeps it.
+    private static final String KEPT = "kept";
+
+    /// A header field of a report on such a copy. Its failure causes no further report, even if it left and came back.
+    private static final String REPORT = "X-Posthouse-Report";
+
+    /// The queued recipient while the postmaster has no mailbox. It is no address, so each try fails and comes here.
+    private static final String NO_MAILBOX = "postmaster";
+
+    private static final int HEADER_BYTES_MAX = 64 << 10;
+    private static final int LINE_CHARS_MAX = 300;
+    private static final int FAILURES_MAX = 10;
+
+    private final Postmaster postmaster;
+    private final Redirects redirects;
+    private final Queued message;
+    private final List<Recipient> failures;
+    private final Optional<Redirect> forward;
+    private final Optional<User> user;
+    private final String postmasterAddress;
+
+    /// @param failures all behind the same user's forward, or behind none
+    Undeliverable(Postmaster postmaster, Redirects redirects, Queued message, List<Recipient> failures) {
+        this.postmaster = postmaster;
+        this.redirects = redirects;
+        this.message = message;
+        this.failures = failures;
+        Action.Onward first = failures.getFirst().whom();
+        forward = Expansion.forwardOf(message, first);
+        Optional<String> keeper =
+                message.attributes().get(BouncedOriginal.KEEPER).or(() -> forward.map(Redirect::address));
+        user = keeper.flatMap(redirects::user);
+        postmasterAddress = redirects
+                .postmasterAddress(keeper.orElse(first.address()), message.sender())
+                .orElse(NO_MAILBOX);
+    }
+
+    static boolean isKeptCopy(Queued message) {
+        return message.attributes().has(KEPT);
+    }
+
+    /// The attributes with which a bounce brings the message back here if it fails too.
+    Attributes forBounce() {
+        return BouncedOriginal.of(message, user.map(User::address).orElse(postmasterAddress), reasons());
+    }
+
+    /// What to queue in place of the message.
+    ///
+    /// @throws StoreException if it must stay in the queue
+    List<Action.Enqueue> keep() {
+        Headers header = header();
+        // Only the cluster's own mail, such as reports and vacation replies, has no Received field.
+        if (header.first("Received") == null
+                && forward.isEmpty()
+                && !isKeptCopy(message)
+                && !message.attributes().has(BOUNCE)) {
+            return List.of();
+        }
+        String mailbox = user.map(User::address)
+                .or(() -> redirects.postmasterMailbox(postmasterAddress))
+                .orElse(NO_MAILBOX);
+        if (isKeptCopy(message) && failures.getFirst().whom().user().equals(mailbox)) {
+            throw new StoreException(
+                    StoreException.Kind.NO_SUCH_MAILBOX,
+                    "undeliverable, and kept until " + postmasterAddress + " has a mailbox here that takes it");
+        }
+        List<Action.Enqueue> mails = new ArrayList<>();
+        if (header.first(REPORT) == null
+                && (!message.attributes().has(Attributes.JUNK) || mailbox.equals(NO_MAILBOX))) {
+            report(mailbox, header).ifPresent(mails::add);
+        }
+        if (user.isEmpty() || forward.filter(Redirect::keepsCopy).isEmpty()) {
+            mails.add(copy(mailbox, header));
+        }
+        Trace.note(message, Trace.Event.KEPT, List.of(mailbox), "undeliverable, and not returned to its sender");
+        return mails;
+    }
+
+    private Headers header() {
+        try (MailStore.Body body = postmaster.store().bodies().open(message.bodyId());
+                InputStream in = BouncedOriginal.read(body, message)) {
+            return Headers.of(in.readNBytes(HEADER_BYTES_MAX));
+        } catch (IOException e) {
+            throw new StoreException(StoreException.Kind.CORRUPT, "the message cannot be read", e);
+        }
+    }
+
+    /// Its id and bytes do not depend on the recipient, so failures at several domains leave one copy.
+    private Action.Enqueue copy(String mailbox, Headers header) {
+        String original = BouncedOriginal.isIn(message) ? DeliveryNotices.reportedId(message) : message.deliveryId();
+        NewBody body = postmaster.body(out -> {
+            try (MailStore.Body stored = postmaster.store().bodies().open(message.bodyId());
+                    InputStream in = BouncedOriginal.read(stored, message)) {
+                if (!isKeptCopy(message)) {
+                    out.write(in.readNBytes(header.size() > 0 && header.named(0, "Return-Path") ? header.end(0) : 0));
+                    out.write(Octets.bytes(Expansion.KEPT + ": it could be neither delivered nor returned\r\n"));
+                }
+                in.transferTo(out);
+            }
+        });
+        return toMailbox(
+                Expansion.id(original, "kept " + mailbox),
+                mailbox,
+                body,
+                BouncedOriginal.without(message.attributes())
+                        .without(Attributes.FORWARDED_BY)
+                        .with(KEPT));
+    }
+
+    /// Bypasses the user's forward and quota.
+    private Action.Enqueue toMailbox(String id, String mailbox, NewBody body, Attributes attributes) {
+        Action.Onward whom = new Action.Onward(
+                user.isPresent() ? mailbox : postmasterAddress,
+                mailbox,
+                redirects.isOnOldServer(mailbox) ? Attributes.NONE.with(QueueView.OLD_SERVER) : Attributes.NONE);
+        return new Action.Enqueue(
+                new Action.Deliver(id, List.of(), body, postmaster.stamp()), "", List.of(whom), attributes);
+    }
+
+    private Optional<Action.Enqueue> report(String mailbox, Headers header) {
+        boolean toUser = user.filter(User::takesMail).isPresent();
+        String to = toUser ? mailbox : postmasterAddress;
+        String id = Expansion.id(
+                message.deliveryId(), "report " + failures.getFirst().whom().user());
+        String subject = user.isPresent() ? "Not forwarded: a message was kept" : "Undeliverable: a message was kept";
+        StringBuilder text = new StringBuilder(postmaster.header(id, to, subject, "auto-generated"));
+        text.append(REPORT + ": kept\r\n");
+        text.append("Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: 8bit\r\n\r\n");
+        text.append("This message could not be ")
+                .append(user.isPresent() ? "forwarded" : "delivered")
+                .append(":\r\n\r\n");
+        for (String name : List.of("From", "Subject", "Date")) {
+            Optional.ofNullable(header.first(name))
+                    .ifPresent(value -> text.append(line(name + ": " + EncodedWords.decode(value))));
+        }
+        text.append("\r\nDelivery failed for:\r\n\r\n");
+        message.attributes().get(BouncedOriginal.FAILURE).ifPresent(first -> text.append(first)
+                .append("\r\nThe bounce to its sender failed too:\r\n\r\n"));
+        text.append(reasons()).append("\r\nIts sender was not told. ");
+        text.append(
+                mailbox.equals(NO_MAILBOX)
+                        ? "It stays in the queue until " + postmasterAddress
+                                + "\r\nleads to a mailbox here: posthouse queue list --recipient " + NO_MAILBOX + "\r\n"
+                        : "It is kept in the mailbox of " + Redirect.addressIn(mailbox) + ".\r\n");
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        Attributes attributes = Attributes.NONE.with(Attributes.SCANNED, Attributes.EXEMPT);
+        return toUser
+                ? Optional.of(toMailbox(id, mailbox, postmaster.body(out -> out.write(bytes)), attributes))
+                : postmaster.mail(id, to, bytes, attributes);
+    }
+
+    private String reasons() {
+        return failures.stream()
+                        .limit(FAILURES_MAX)
+                        .map(each -> line("<" + Redirect.addressIn(each.whom().user()) + ">")
+                                + line("  " + (each.expired() ? "expired: " : "") + each.told()))
+                        .collect(Collectors.joining())
+                + (failures.size() > FAILURES_MAX ? line("and " + (failures.size() - FAILURES_MAX) + " more") : "");
+    }
+
+    /// Untrusted text as one indented line.
+    private static String line(String text) {
+        return "  " + text.substring(0, Math.min(text.length(), LINE_CHARS_MAX)).replaceAll("\\p{C}", " ") + "\r\n";
+    }
+}

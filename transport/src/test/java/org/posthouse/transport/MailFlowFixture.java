@@ -1,0 +1,154 @@
+package org.posthouse.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.posthouse.cluster.Command;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.smtp.Answer;
+import org.posthouse.smtp.Outgoing;
+import org.posthouse.smtp.SmtpOptions;
+import org.posthouse.smtp.SmtpRole;
+import org.posthouse.smtp.SmtpServer;
+import org.posthouse.smtp.StoreReception;
+import org.posthouse.testkit.ScriptedServer;
+import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
+import org.posthouse.wire.Listener;
+import org.posthouse.wire.ServiceGate;
+
+/// Adds the SMTP server of vs1.
+abstract class MailFlowFixture extends DirectoryFixture {
+    static final String BOB = "bob@example.org";
+    static final String ROOT = "root@example.org";
+    static final String SALES = "sales@example.org";
+    static final String POSTMASTER = "postmaster@example.org";
+
+    /// What the incoming checks would say of the next messages.
+    volatile Attributes verdict = Attributes.NONE;
+    volatile SmtpRole role = SmtpRole.RECEIVING;
+    private Listener listener;
+
+    @BeforeEach
+    void listen() throws IOException {
+        user(BOB);
+        user(ROOT);
+        alias(POSTMASTER, ROOT);
+        SmtpServer smtp = new SmtpServer(
+                SmtpOptions.of("mx.example.org", "example.org"),
+                new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
+                SmtpServer.Surroundings.real());
+        Outgoing outgoing = new Outgoing() {
+            @Override
+            public Optional<Answer> refusal(String virtualServer) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Action.Delivered enqueue(MailStore store, Action.Enqueue mail, Duration deadline) {
+                return Outgoing.super.enqueue(
+                        store,
+                        new Action.Enqueue(
+                                mail.local(),
+                                mail.sender(),
+                                mail.onward(),
+                                mail.attributes().with(verdict)),
+                        deadline);
+            }
+        };
+        Listener.Plan plan = new Listener.Plan(
+                "test smtp",
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                Listener.Limits.DEFAULT,
+                Optional.empty(),
+                false,
+                ServiceGate.alwaysOpen(),
+                SmtpServer::farewell);
+        listener = Listener.open(plan, conversation -> {
+            try (var reception = new StoreReception(
+                    "vs1",
+                    vs1,
+                    addresses(),
+                    user -> quotas.getOrDefault(user, 0L),
+                    outgoing,
+                    Duration.ZERO,
+                    Optional::empty)) {
+                smtp.serve(conversation, role, reception);
+            }
+        });
+    }
+
+    @AfterEach
+    void stopListening() {
+        listener.close(Duration.ZERO);
+    }
+
+    void user(String address) {
+        run(new Command.AddUser(address, "", Optional.of("vs1"), 0));
+    }
+
+    void alias(String address, String... targets) {
+        run(new Command.AddAlias(address, List.of(targets)));
+    }
+
+    SmtpClient connect() throws IOException {
+        return SmtpClient.connect(
+                role == SmtpRole.LMTP ? SmtpClient.Protocol.LMTP : SmtpClient.Protocol.SMTP,
+                listener.address(),
+                Wait.PATIENCE);
+    }
+
+    /// Returns the first refusal, or else the reply to the message.
+    ///
+    /// @param recipients each perhaps with parameters behind a blank
+    SmtpClient.Reply send(String sender, String text, String... recipients) throws IOException {
+        List<String> commands = new ArrayList<>(List.of("MAIL FROM:<" + sender + "> SIZE=" + text.length()));
+        Stream.of(recipients).forEach(each -> commands.add(each.replaceFirst("\\S+", "RCPT TO:<$0>")));
+        commands.add("DATA");
+        try (SmtpClient client = connect()) {
+            for (String command : commands) {
+                SmtpClient.Reply reply = client.command(command);
+                if (reply.code() >= 400) {
+                    return reply;
+                }
+            }
+            client.content(text.getBytes(UTF_8));
+            return client.reply();
+        }
+    }
+
+    List<QueueView.Message> queued() {
+        return transport.queue(QueueView.Filter.ALL, 1000);
+    }
+
+    void drain() {
+        Wait.until("an empty queue", this::queueEmpty, () -> queued().toString());
+    }
+
+    /// In INBOX and Junk.
+    List<String> mailOf(String user) {
+        MailStore store = user.equals(CID) ? vs2 : vs1;
+        return Stream.of("INBOX", "Junk")
+                .flatMap(name -> texts(store, user, name).stream())
+                .toList();
+    }
+
+    List<String> sentTo(String address) {
+        return server.received.stream()
+                .filter(mail -> mail.recipients().contains(address))
+                .map(ScriptedServer.Mail::text)
+                .toList();
+    }
+}
