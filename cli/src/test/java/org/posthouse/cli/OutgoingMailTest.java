@@ -81,7 +81,8 @@ class OutgoingMailTest {
                 ClusterControl control = ClusterControl.open(cluster)) {
             control.awaitReport(Duration.ofSeconds(60));
             String hash = Accounts.hash("secret", control.image().id(), USER);
-            var _ = control.submit(new AddUser(USER, hash, Optional.empty(), 0));
+            var _ = control.submit(new AddUser(USER, hash, Optional.empty(), 1 << 30));
+            var _ = control.submit(new AddUser("bert@example.org", hash, Optional.empty(), 0));
             int submission = cluster.sample().ports("f1").submission();
             new MailProbe("127.0.0.1", Duration.ofSeconds(60))
                     .receives(cluster.sample().ports("f1").smtp(), USER);
@@ -122,6 +123,7 @@ class OutgoingMailTest {
             Wait.until("an empty queue", () -> posthouse("queue", "list", "--dir", dir.toString())
                     .equals("Nothing waits.\n"));
             jmapTakesTheSameWay(cluster.sample().httpsPort("f1"), relay);
+            aBlindCopyWaitsForRoom(dir.toString(), cluster.sample());
             listsAndForwards(dir.toString(), cluster.sample().ports("f1").smtp(), relay);
         }
     }
@@ -181,6 +183,32 @@ class OutgoingMailTest {
                     .send(method, uri, headers, body.replace('\'', '"').getBytes(UTF_8))
                     .body());
         }
+    }
+
+    private void aBlindCopyWaitsForRoom(String dir, SampleCluster sample) throws IOException {
+        posthouse("alias", "add", "sales@example.org", USER, "bert@example.org", "--dir", dir);
+        posthouse("user", "quota", USER, "1MB", "--dir", dir);
+        InetSocketAddress door = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), sample.ports("f1").smtp());
+        byte[] large = ("To: bert@example.org\r\n\r\n" + "some text\r\n".repeat(100_000)).getBytes(UTF_8);
+        try (SmtpClient client = SmtpClient.connect(SmtpClient.Protocol.SMTP, door, Duration.ofSeconds(60))) {
+            client.deliver(EVE, USER, large);
+            client.open(EVE, List.of("bert@example.org", "sales@example.org"));
+            client.content(large);
+            client.answers();
+        }
+        Wait.until("the copy waits", () -> posthouse("queue", "show", "--recipient", USER, "--dir", dir)
+                .contains("452 4.2.2"));
+        posthouse("user", "quota", USER, "none", "--dir", dir);
+        Wait.until(
+                "an empty queue", () -> posthouse("queue", "list", "--dir", dir).equals("Nothing waits.\n"));
+        int port = sample.httpsPort("f1");
+        JsonNode account = jmap(port, "GET", "session", "").at("/primaryAccounts/urn:ietf:params:jmap:mail");
+        JsonNode found = jmap(port, "POST", "api", """
+                {'using': ['urn:ietf:params:jmap:mail'], 'methodCalls': [['Email/query',
+                  {'accountId': %s, 'filter': {'header': ['X-Original-To', 'sales@example.org']}}, '0']]}
+                """.formatted(account));
+        assertThat(found.at("/methodResponses/0/1/ids")).as("%s", found).hasSize(1);
     }
 
     private void listsAndForwards(String dir, int port, ScriptedServer relay) throws IOException {
