@@ -48,7 +48,7 @@
       @template.part.card(title = "Reset the password", body = @`
         @template.action(frame = frame, operation = "user password", with = who, submit = "Set the password", body = @`
           @template.part.field(label = "New password", name = "password", type = "password", autocomplete = "new-password",
-              hint = "Their mail programs will ask for it.")
+              hint = "At least 10 characters. Their mail programs will ask for it.")
         `)
       `)
     @endif

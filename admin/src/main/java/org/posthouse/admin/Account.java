@@ -44,14 +44,21 @@ public final class Account {
         return user;
     }
 
+    /// The rule for passwords that are set in the console.
+    ///
+    /// @throws IllegalArgumentException if it is not met
+    public static void requireStrong(String password, String address) {
+        if (password.codePointCount(0, password.length()) < PASSWORD_CHARS_MIN
+                || password.length() > SignIn.TYPED_CHARS_MAX
+                || address.toLowerCase(Locale.ROOT).contains(password.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("a password has " + PASSWORD_CHARS_MIN + " to " + SignIn.TYPED_CHARS_MAX
+                    + " characters, and is not part of the address");
+        }
+    }
+
     /// Also revokes the app passwords.
     public String changePassword(String current, String wanted) throws IOException {
-        if (wanted.codePointCount(0, wanted.length()) < PASSWORD_CHARS_MIN
-                || wanted.length() > SignIn.TYPED_CHARS_MAX
-                || user.address().contains(wanted.toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("a password has " + PASSWORD_CHARS_MIN + " to " + SignIn.TYPED_CHARS_MAX
-                    + " characters, and is not part of your address");
-        }
+        requireStrong(wanted, user.address());
         check(current);
         run("user password", own("address").put("password", wanted));
         access.cluster.currentImage();

@@ -15,6 +15,7 @@ import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.User;
 import org.posthouse.cluster.UserImportCommand;
 import org.posthouse.directory.Addresses;
+import org.posthouse.directory.ImportedHash;
 import org.posthouse.directory.ScramCredential;
 import org.posthouse.directory.StoredPassword;
 
@@ -93,6 +94,9 @@ final class Accounts {
                 password.equalsIgnoreCase(user) || password.equalsIgnoreCase(user.substring(0, user.indexOf('@')));
         if (name) {
             return Optional.of("it is the user's name");
+        }
+        if (ImportedHash.isMask(password)) {
+            return Optional.of("it looks like a placeholder");
         }
         return password.codePointCount(0, password.length()) < PASSWORD_CHARACTERS_MIN
                 ? Optional.of("it has fewer than " + PASSWORD_CHARACTERS_MIN + " characters")

@@ -62,7 +62,7 @@ final class ExportUsersCommand implements Callable<Integer> {
                     hashes && user.ldap().isEmpty() ? user.passwordHash() : "",
                     new ByteSize(user.quotaBytes()).toString(),
                     user.virtualServer(),
-                    user.enabled() ? "yes" : "no",
+                    user.enabled() ? "yes" : user.takesMail() ? UserTable.RECEIVE_ONLY : "no",
                     aliases.getOrDefault(List.of(user.address()), ""),
                     forward == null
                             ? ""

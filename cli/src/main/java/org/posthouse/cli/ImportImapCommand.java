@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.directory.ImportedHash;
 import org.posthouse.migration.ImportAccount.Task;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.wire.LogText;
@@ -108,7 +109,9 @@ final class ImportImapCommand extends OldServerCommand {
                 }
                 Given its = new Given(
                         cell(row, UserTable.Column.OLD_LOGIN),
-                        client.seal(cell(row, UserTable.Column.PASSWORD).or(() -> password)));
+                        client.seal(cell(row, UserTable.Column.PASSWORD)
+                                .filter(text -> !ImportedHash.isMask(text))
+                                .or(() -> password)));
                 if (given.put(client.user(row.cell(UserTable.Column.ADDRESS)), its) != null) {
                     throw new IOException("this user is there twice");
                 }

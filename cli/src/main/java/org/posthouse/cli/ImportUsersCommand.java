@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         mixinStandardHelpOptions = true,
-        description = "Add and change users from CSV, LDIF, a Dovecot passwd-file or a Postfix virtual"
-                + " table. If a row is invalid, nothing changes.")
+        description = "Add and change users from CSV (also Microsoft's and Google's), a list of addresses, LDIF,"
+                + " a Dovecot passwd-file or a Postfix virtual table. If a row is invalid, nothing changes.")
 final class ImportUsersCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -69,6 +69,11 @@ final class ImportUsersCommand implements Callable<Integer> {
             description = "Let the file's hashes replace passwords that were set or renewed here.")
     private boolean replacePasswords;
 
+    @Option(
+            names = "--strict",
+            description = "Refuse passwords that users could not choose themselves, as the console does.")
+    private boolean strictPasswords;
+
     record Report(
             String format,
             boolean applied,
@@ -88,7 +93,8 @@ final class ImportUsersCommand implements Callable<Integer> {
                 quota,
                 domain,
                 replacePasswords ? Existing.OVERWRITTEN : Existing.CHANGED,
-                RemoteCall.current().isEmpty());
+                RemoteCall.current().isEmpty(),
+                strictPasswords);
         try (ClusterControl control = ClusterControl.open(dir.open())) {
             UserImport users = new UserImport(control.image(), table.rows(), options);
             Report report = report(table, users);
@@ -109,13 +115,7 @@ final class ImportUsersCommand implements Callable<Integer> {
 
     private Report report(UserTable.Table table, UserImport users) {
         List<String> warnings = new ArrayList<>(table.warnings());
-        if (!users.weak().isEmpty()) {
-            warnings.add("Passwords that are easily guessed: " + UserTable.lineNumbers(users.weak()) + ".");
-        }
-        if (!users.passwordless().isEmpty()) {
-            warnings.add("New users who cannot log in until they get a password: "
-                    + UserTable.lineNumbers(users.passwordless()) + ".");
-        }
+        warnings.addAll(users.warnings());
         List<Outcome> rows = users.outcomes();
         return new Report(
                 table.format(),

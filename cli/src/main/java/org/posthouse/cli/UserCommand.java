@@ -30,6 +30,7 @@ import org.posthouse.cluster.Command.SetQuota;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.DirectoryImage.Removed;
 import org.posthouse.cluster.DirectoryImage.User;
+import org.posthouse.directory.ImportedHash;
 import org.posthouse.pop3.UidlImport;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.TextFile;
@@ -149,7 +150,8 @@ final class UserCommand extends OperatorCommand {
         UserImport users = new UserImport(
                 control.image(),
                 table.rows(),
-                new UserImport.Options(virtualServer, quota, Optional.empty(), UserImport.Existing.REFUSED, false));
+                new UserImport.Options(
+                        virtualServer, quota, Optional.empty(), UserImport.Existing.REFUSED, false, false));
         if (!users.bad().isEmpty()) {
             throw new IOException("no user was added, because of " + from + ":\n  " + String.join("\n  ", users.bad()));
         }
@@ -489,6 +491,10 @@ final class UserCommand extends OperatorCommand {
         String password = from.given.isPresent() ? from.given.get() : askPassword();
         // Told, not refused: scripts written for earlier releases give short ones, and go on working.
         if (!from.weak) {
+            if (ImportedHash.resembles(password)) {
+                tell(
+                        "posthouse: this looks like a hash, but is set as the password itself; 'user import' reads hashes.");
+            }
             Accounts.weakness(password, user)
                     .ifPresent(
                             why -> tell("posthouse: the password of " + user + " is taken, but easily guessed: " + why

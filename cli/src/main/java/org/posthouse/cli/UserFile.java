@@ -6,11 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.posthouse.app.ByteSize;
@@ -30,6 +32,10 @@ final class UserFile {
     private static final Pattern VIRTUAL = Pattern.compile("(?=.*@)[^\\s,;]++\\s.+");
     private static final Pattern QUOTA_RULE =
             Pattern.compile("quota_(?:rule=\\*:\\S*?(storage|bytes)|storage_size)=([^\\s:]+)");
+
+    /// An address, perhaps with a name or in quotes, and the separators after it.
+    private static final Pattern LISTED = Pattern.compile(
+            "\\G\\h*+(?:[^<>@]*+<([^\\s<>]++)>|\"?([^\\h,;:|\"<>@]++@[^\\h,;:|\"<>@]++)\"?)\\h*+(?:[,;][,;\\h]*+|$)");
 
     private record Line(int number, StringBuilder buffer) {
         String text() {
@@ -79,11 +85,14 @@ final class UserFile {
         try {
             return UserTable.parse(text);
         } catch (IllegalArgumentException noTable) {
+            List<Line> entries = unfolded(filled, 0);
+            if (isAddressList(first.isEmpty() ? filled : entries)) {
+                return addressList(filled);
+            }
             if (PASSWD.matcher(first).matches()) {
                 return new Table(
                         "passwd-file", filled.stream().map(UserFile::passwd).toList(), List.of());
             }
-            List<Line> entries = unfolded(filled, 0);
             if (first.matches("[^\\s,;]+(\\s.*)?")
                     && entries.stream()
                             .anyMatch(line -> VIRTUAL.matcher(line.text()).matches())) {
@@ -91,6 +100,48 @@ final class UserFile {
             }
             throw noTable;
         }
+    }
+
+    /// One address a line, or all on one. Several on each line could be users with their aliases or forwards.
+    private static boolean isAddressList(List<Line> lines) {
+        List<Integer> counts = lines.stream()
+                .filter(line -> line.text().contains("@"))
+                .map(line -> listed(line).size())
+                .toList();
+        return counts.size() == 1 ? counts.getFirst() > 0 : 2 * Collections.frequency(counts, 1) > counts.size();
+    }
+
+    /// Empty if the line has anything but addresses.
+    private static List<String> listed(Line line) {
+        List<MatchResult> found = LISTED.matcher(line.text()).results().toList();
+        return found.isEmpty() || found.getLast().end() < line.buffer().length()
+                ? List.of()
+                : found.stream()
+                        .map(each -> each.group(each.group(1) == null ? 2 : 1))
+                        .toList();
+    }
+
+    private static Table addressList(List<Line> lines) {
+        List<Line> filled = lines.stream()
+                .filter(line -> !line.text().matches("[,;\"\\h]*"))
+                .toList();
+        List<Integer> title = filled.stream()
+                .takeWhile(line -> !line.text().contains("@"))
+                .map(Line::number)
+                .toList();
+        List<Row> rows = new ArrayList<>();
+        for (Line line : filled.subList(title.size(), filled.size())) {
+            List<String> addresses = listed(line);
+            if (addresses.isEmpty() || (addresses.size() > 1 && filled.size() > title.size() + 1)) {
+                rows.add(Row.wrong(line.number(), "a list without headings has one full address on each line"));
+            } else {
+                addresses.forEach(address -> rows.add(new Row(line.number(), Map.of(Column.ADDRESS, address), "")));
+            }
+        }
+        return new Table(
+                "address list",
+                rows,
+                title.isEmpty() ? List.of() : List.of("Skipped as a title: " + UserTable.lineNumbers(title) + "."));
     }
 
     /// A line that begins with white space continues the one before.
@@ -122,8 +173,8 @@ final class UserFile {
         }
         Matcher rule = QUOTA_RULE.matcher(extra);
         if (rule.find()) {
-            boolean kilobytes = "storage".equals(rule.group(1)) && rule.group(2).matches("\\d+");
-            cells.put(Column.QUOTA, rule.group(2) + (kilobytes ? "K" : ""));
+            String unit = "storage".equals(rule.group(1)) ? "K" : "B";
+            cells.put(Column.QUOTA, rule.group(2) + (rule.group(2).matches("\\d+") ? unit : ""));
         }
         return new Row(line.number(), cells, "");
     }

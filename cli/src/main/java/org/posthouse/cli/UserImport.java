@@ -3,12 +3,12 @@ package org.posthouse.cli;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.posthouse.admin.Account;
 import org.posthouse.app.ByteSize;
 import org.posthouse.cli.UserTable.Column;
 import org.posthouse.cli.UserTable.Row;
@@ -29,6 +29,9 @@ import org.posthouse.wire.LogText;
 final class UserImport {
     private static final int ALIAS_DEPTH_MAX = 50;
 
+    /// A smaller number without a unit is not meant as bytes.
+    private static final long BARE_QUOTA_MIN = 1_000_000;
+
     /// What becomes of users who exist.
     enum Existing {
         REFUSED,
@@ -41,12 +44,14 @@ final class UserImport {
     /// @param quota likewise
     /// @param domain for names without one
     /// @param comparePasswords whether a password that is already set counts as no change
+    /// @param strictPasswords whether passwords must meet the rule for those that users choose
     record Options(
             Optional<String> virtualServer,
             ByteSize quota,
             Optional<String> domain,
             Existing existing,
-            boolean comparePasswords) {}
+            boolean comparePasswords,
+            boolean strictPasswords) {}
 
     /// @param action `add`, `change`, `unchanged` or `error`
     record Outcome(int line, String address, String action, List<String> details) {}
@@ -59,6 +64,7 @@ final class UserImport {
     private final List<Supplier<Command>> commands = new ArrayList<>();
     private final List<Integer> weak = new ArrayList<>();
     private final List<Integer> passwordless = new ArrayList<>();
+    private final List<Integer> bareQuotas = new ArrayList<>();
 
     UserImport(ClusterImage image, List<Row> rows, Options options) {
         this.image = image.named();
@@ -92,9 +98,20 @@ final class UserImport {
         return weak;
     }
 
-    /// Lines of new users who cannot log in.
-    List<Integer> passwordless() {
-        return passwordless;
+    /// Sentences about rows that are valid, but may not be meant so.
+    List<String> warnings() {
+        List<Integer> masked = plans.stream()
+                .filter(plan -> plan.masked)
+                .map(plan -> plan.row.line())
+                .toList();
+        return Stream.of(
+                        Map.entry("Passwords that are easily guessed", weak),
+                        Map.entry("Placeholders such as **** are not taken as passwords", masked),
+                        Map.entry("New users who cannot log in until they get a password", passwordless),
+                        Map.entry("Quotas without a unit are taken as bytes", bareQuotas))
+                .filter(each -> !each.getValue().isEmpty())
+                .map(each -> each.getKey() + ": " + UserTable.lineNumbers(each.getValue()) + ".")
+                .toList();
     }
 
     /// What is to be submitted, in this order, with passwords hashed on all processors.
@@ -122,14 +139,6 @@ final class UserImport {
                 .toList();
     }
 
-    private static boolean yes(String cell) {
-        return switch (cell.toLowerCase(Locale.ROOT)) {
-            case "yes", "y", "true", "t", "1", "x", "on", "enabled", "active", "wahr", "ja", "vrai", "oui" -> true;
-            case "no", "n", "false", "f", "0", "off", "disabled", "inactive", "falsch", "nein", "faux", "non" -> false;
-            default -> throw new IllegalArgumentException("enabled is yes or no, not '" + cell + "'");
-        };
-    }
-
     /// One row on its way through the steps, each of which throws [IllegalArgumentException] for what is wrong.
     private final class RowPlan {
         private final Row row;
@@ -139,6 +148,7 @@ final class UserImport {
         private Optional<User> before = Optional.empty();
         private String password = "";
         private String hash = "";
+        private boolean masked;
         private boolean visited;
 
         RowPlan(Row row) {
@@ -179,13 +189,19 @@ final class UserImport {
 
         /// Leaves password and hash empty where nothing is to change.
         void readPassword() {
-            String given = row.cell(row.has(Column.PASSWORD) ? Column.PASSWORD : Column.PASSWORD_HASH);
+            boolean mayBeClear = row.has(Column.PASSWORD) && !ImportedHash.isMask(row.cell(Column.PASSWORD));
+            String given =
+                    row.cell(mayBeClear || !row.has(Column.PASSWORD_HASH) ? Column.PASSWORD : Column.PASSWORD_HASH);
+            masked = ImportedHash.isMask(given);
             String old = before.map(User::passwordHash).orElse("");
-            if (given.isEmpty() || given.equals(old)) {
+            if (masked || given.isEmpty() || given.equals(old)) {
                 return;
             }
             Optional<String> plain = ImportedHash.plain(given);
-            if (plain.isPresent() || (row.has(Column.PASSWORD) && !ImportedHash.resembles(given))) {
+            if (plain.isPresent() || (mayBeClear && !ImportedHash.resembles(given))) {
+                if (options.strictPasswords()) {
+                    Account.requireStrong(plain.orElse(given), address);
+                }
                 String prepared = StoredPassword.prepare(plain.orElse(given));
                 password =
                         options.comparePasswords() && StoredPassword.parse(old).fits(prepared) ? "" : prepared;
@@ -207,16 +223,21 @@ final class UserImport {
                 return;
             }
             before.ifPresentOrElse(this::change, this::add);
-            boolean enabled = before.map(User::enabled).orElse(true);
-            if (row.has(Column.ENABLED) && yes(row.cell(Column.ENABLED)) != enabled) {
-                plan(new Command.SetEnabled(address, !enabled), enabled ? "disabled" : "enabled");
+            if (row.has(Column.ENABLED)) {
+                boolean receiveOnly = row.cell(Column.ENABLED).equalsIgnoreCase(UserTable.RECEIVE_ONLY);
+                boolean enabled = !receiveOnly && UserTable.yes("enabled", row.cell(Column.ENABLED));
+                String state = enabled ? "enabled" : receiveOnly ? UserTable.RECEIVE_ONLY : "disabled";
+                if (!state.equals(before.map(User::stateText).orElse("enabled"))) {
+                    plan(new Command.SetEnabled(address, enabled, receiveOnly), state);
+                }
             }
         }
 
         private void add() {
             if (password.isEmpty() && hash.isEmpty()) {
                 if (options.existing() == Existing.REFUSED) {
-                    throw new IllegalArgumentException("the password of " + address + " is missing");
+                    throw new IllegalArgumentException(
+                            "the password of " + address + (masked ? " is only a placeholder" : " is missing"));
                 }
                 // Such as "Total" below a spreadsheet's last row.
                 if (!row.cell(Column.ADDRESS).contains("@") && !row.cells().containsKey(Column.PASSWORD_HASH)) {
@@ -257,6 +278,13 @@ final class UserImport {
             String cell = row.cell(Column.QUOTA).replaceAll("\\p{Z}", " ");
             if (options.existing() != Existing.REFUSED && cell.matches("[1-9]\\d{0,2}[.,]\\d{3}(\\D.*)?")) {
                 throw new IllegalArgumentException("write the quota '" + cell + "' without thousands separators");
+            }
+            if (cell.matches("[\\d.,]+") && !cell.matches("[0.,]+")) {
+                if (ByteSize.parse(cell).bytes() < BARE_QUOTA_MIN) {
+                    throw new IllegalArgumentException("the quota '" + cell + "' is ambiguous without a unit; write '"
+                            + cell + " MB', or name the unit in the heading: 'Quota (MB)'");
+                }
+                bareQuotas.add(row.line());
             }
             return cell.isEmpty() ? otherwise : ByteSize.parse(cell.equalsIgnoreCase("unlimited") ? "none" : cell);
         }

@@ -1,17 +1,15 @@
 package org.posthouse.cli;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.posthouse.wire.Csv;
 
 /// A table of users as people save it from a spreadsheet or another server: with commas, semicolons or tabs, in any
 /// usual encoding, with a title above the row that names the columns, and with empty rows.
@@ -33,36 +31,10 @@ final class UserTable {
     }
 
     private static final int LINES_NAMED = 10;
+    private static final Pattern ADDRESS = Pattern.compile("\\w@\\w");
 
-    private static final Map<String, Column> HEADINGS = Map.ofEntries(
-            Map.entry("address", Column.ADDRESS),
-            Map.entry("email", Column.ADDRESS),
-            Map.entry("mail", Column.ADDRESS),
-            Map.entry("emailaddress", Column.ADDRESS),
-            Map.entry("mailaddress", Column.ADDRESS),
-            Map.entry("user", Column.ADDRESS),
-            Map.entry("username", Column.ADDRESS),
-            Map.entry("login", Column.ADDRESS),
-            Map.entry("mailbox", Column.ADDRESS),
-            Map.entry("password", Column.PASSWORD),
-            Map.entry("pass", Column.PASSWORD),
-            Map.entry("initialpassword", Column.PASSWORD),
-            Map.entry("quota", Column.QUOTA),
-            Map.entry("quotabytes", Column.QUOTA),
-            Map.entry("passwordhash", Column.PASSWORD_HASH),
-            Map.entry("hash", Column.PASSWORD_HASH),
-            Map.entry("quotakb", Column.QUOTA),
-            Map.entry("quotamb", Column.QUOTA),
-            Map.entry("quotagb", Column.QUOTA),
-            Map.entry("enabled", Column.ENABLED),
-            Map.entry("active", Column.ENABLED),
-            Map.entry("aliases", Column.ALIASES),
-            Map.entry("alias", Column.ALIASES),
-            Map.entry("forward", Column.FORWARD),
-            Map.entry("forwardto", Column.FORWARD),
-            Map.entry("virtualserver", Column.VIRTUAL_SERVER),
-            Map.entry("oldlogin", Column.OLD_LOGIN),
-            Map.entry("server", Column.VIRTUAL_SERVER));
+    /// In [Column#ENABLED]: the user gets mail, but cannot log in.
+    static final String RECEIVE_ONLY = "receive-only";
 
     /// One user.
     ///
@@ -116,85 +88,85 @@ final class UserTable {
                 + (lines.size() > LINES_NAMED ? " and " + (lines.size() - LINES_NAMED) + " more" : "");
     }
 
+    static boolean yes(String heading, String cell) {
+        return switch (cell.toLowerCase(Locale.ROOT)) {
+            case "yes", "y", "true", "t", "1", "x", "on", "enabled", "active", "wahr", "ja", "vrai", "oui" -> true;
+            case "no", "n", "false", "f", "0", "off", "disabled", "inactive", "falsch", "nein", "faux", "non" -> false;
+            default -> throw new IllegalArgumentException(heading + " is yes or no, not '" + cell + "'");
+        };
+    }
+
     /// @throws IllegalArgumentException if it is no such table
     static Table parse(String text) {
-        String why = "no row names the columns; above the users there must be one like 'address,password,quota', with"
-                + " the address and at least one other";
+        String why = "no row names the columns; above the users there must be one like 'address,password,quota'";
+        List<Line> addressOnly = List.of(); // from a heading on; used last, since a title may look the same
+        boolean malformed = false;
         for (char separator : new char[] {',', ';', '\t', '|'}) {
             try {
                 List<Line> lines = lines(text, separator);
+                boolean belowAddresses = false;
                 for (int i = 0; i < lines.size(); i++) {
-                    Map<Column, Integer> columns = columns(lines.get(i));
-                    if (columns.containsKey(Column.ADDRESS) && columns.size() > 1) {
-                        return table(lines.subList(i, lines.size()), columns);
+                    List<String> cells = lines.get(i).cells();
+                    belowAddresses |= cells.getFirst().split(" ", 2)[0].contains("@");
+                    int known = cells.stream()
+                                    .anyMatch(cell -> ADDRESS.matcher(cell).find())
+                            ? 0
+                            : new UserColumns(cells, List.of()).known();
+                    if (known > 1) {
+                        return table(lines.subList(i, lines.size()));
+                    }
+                    if (known == 1
+                            && !belowAddresses
+                            && !cells.getFirst().matches("#.+|.*:.+")
+                            && (addressOnly.isEmpty()
+                                    || cells.size()
+                                            > addressOnly.getFirst().cells().size())) {
+                        addressOnly = lines.subList(i, lines.size());
                     }
                 }
             } catch (IllegalArgumentException e) {
                 why = e.getMessage(); // perhaps only with this separator
+                malformed = true;
             }
         }
-        throw new IllegalArgumentException(why);
-    }
-
-    /// Headings count in any letter case, with or without what stands between words.
-    private static String letters(String heading) {
-        return heading.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
-    }
-
-    private static Map<Column, Integer> columns(Line heading) {
-        Map<Column, Integer> columns = new EnumMap<>(Column.class);
-        for (int i = 0; i < heading.cells().size(); i++) {
-            Column column = HEADINGS.get(letters(heading.cells().get(i)));
-            if (column != null) {
-                columns.putIfAbsent(column, i);
-            }
+        if (addressOnly.isEmpty()
+                || (malformed && addressOnly.getFirst().cells().size() == 1)) {
+            throw new IllegalArgumentException(why);
         }
-        return columns;
+        return table(addressOnly);
     }
 
-    private static Table table(List<Line> lines, Map<Column, Integer> columns) {
-        List<String> unread = new ArrayList<>();
+    private static Table table(List<Line> lines) {
         List<String> headings = lines.getFirst().cells();
-        for (int i = 0; i < headings.size(); i++) {
-            if (!columns.containsValue(i) && !headings.get(i).isEmpty()) {
-                unread.add(headings.get(i));
-            }
-        }
+        List<Line> filled = lines.stream()
+                .filter(line -> !line.blank() && !line.cells().equals(headings))
+                .toList();
+        UserColumns columns =
+                new UserColumns(headings, filled.stream().map(Line::cells).toList());
         List<Row> rows = new ArrayList<>();
-        for (Line line : lines.subList(1, lines.size())) {
-            if (line.cells().stream().skip(headings.size()).anyMatch(cell -> !cell.isEmpty())) {
-                rows.add(Row.wrong(line.number(), "more cells than headings; put a cell with the separator in quotes"));
-            } else if (!line.blank() && !line.cells().equals(headings)) {
-                Map<Column, String> cells = new EnumMap<>(Column.class);
-                columns.forEach((column, at) -> {
-                    if (at < line.cells().size() && !line.cells().get(at).isEmpty()) {
-                        cells.put(
-                                column,
-                                value(column, headings.get(at), line.cells().get(at)));
-                    }
-                });
-                rows.add(new Row(line.number(), cells, ""));
+        List<Integer> skipped = new ArrayList<>();
+        for (Line line : filled) {
+            try {
+                if (line.cells().stream().skip(headings.size()).anyMatch(cell -> !cell.isEmpty())) {
+                    throw new IllegalArgumentException(
+                            "more cells than headings; put a cell with the separator in quotes");
+                }
+                columns.read(line.cells())
+                        .ifPresentOrElse(
+                                cells -> rows.add(new Row(line.number(), cells, "")), () -> skipped.add(line.number()));
+            } catch (IllegalArgumentException e) {
+                rows.add(Row.wrong(line.number(), e.getMessage()));
             }
         }
-        return new Table(
-                "CSV",
-                rows,
-                unread.isEmpty()
-                        ? List.of()
-                        : List.of("Columns that are not read: " + String.join(", ", unread) + "."));
-    }
-
-    private static String value(Column column, String heading, String cell) {
-        if (column == Column.PASSWORD || column == Column.PASSWORD_HASH) {
-            return cell;
+        List<String> warnings = new ArrayList<>();
+        if (!columns.unread().isEmpty()) {
+            warnings.add("Columns that are not read: " + String.join(", ", columns.unread()) + ".");
         }
-        String text = Csv.unguarded(cell).replace('\u00a0', ' ').strip();
-        if (column == Column.QUOTA
-                && text.matches("\\d([.,]\\d{1,15})?[Ee]\\+?\\d\\d?")) { // as Excel shows large numbers
-            text = new BigDecimal(text.replace(',', '.')).stripTrailingZeros().toPlainString();
+        if (!skipped.isEmpty()) {
+            warnings.add("Guests, groups, contacts, and accounts with no mailbox or only an onmicrosoft.com address are"
+                    + " skipped: " + lineNumbers(skipped) + ".");
         }
-        boolean unitInHeading = column == Column.QUOTA && text.matches("[\\d.,]+");
-        return unitInHeading ? text + letters(heading).substring("quota".length()) : text;
+        return new Table("CSV", rows, warnings);
     }
 
     /// RFC 4180, with any separator and any line end. Blanks around a cell count only within quotes.

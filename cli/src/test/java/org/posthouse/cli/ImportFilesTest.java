@@ -34,9 +34,11 @@ import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.Action.Stamp;
 import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.ImportAccount;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.TokenEndpoint;
 import org.posthouse.testkit.Wait;
 
 /// Import and export on a node that runs.
@@ -176,6 +178,28 @@ class ImportFilesTest {
                 "From 1@xxx Tue Mar 03 10:00:00 +0000 2020\nX-Gmail-Labels: Sent,Shared/Team\nSubject: label\n\n");
         assertThat(run("import files bob ~/takeout.mbox --labels folders").done())
                 .contains("Sent", "Shared (imported)/Team", "2 messages imported.");
+    }
+
+    @Test
+    void oauthOpensAnOldServersImapAndPop3() throws IOException {
+        assumeTrue(Dovecot.missingPop3().isEmpty(), () -> Dovecot.missingPop3().orElseThrow());
+        int pop3 = FreePorts.one();
+        try (TokenEndpoint provider = new TokenEndpoint();
+                Dovecot old = Dovecot.start(Path.of("/tmp"), Dovecot.pop3(pop3) + "auth_mechanisms = xoauth2\n")) {
+            provider.answer(200, "{\"access_token\":\"" + Dovecot.PASSWORD + "\"}");
+            Files.writeString(folder.resolve("key.json"), provider.serviceAccount());
+            run("user add cloud --password only-known-here").done();
+            String url = "imap://127.0.0.1:" + old.imap().getPort();
+            run("user point cloud --oauth ~/key.json --min-tls 1.0 --at " + url + " --pop3 pop3://127.0.0.1:" + pop3)
+                    .done();
+            run("import imap cloud --connections 2 --from " + url).done();
+            assertThat(ImportAccount.server(control.image(), url))
+                    .extracting("oauth", "legacyTls")
+                    .containsOnly(true);
+            assertThat(control.image().registry().toString()).doesNotContain("PRIVATE KEY");
+            assertThat(run("user move-in cloud").done()).contains("moved-in").doesNotContain("UIDLs were not");
+            run("import forget cloud").done();
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.posthouse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.app.ByteSize;
 import org.posthouse.cluster.Change;
 import org.posthouse.cluster.ClusterImage;
@@ -31,6 +33,8 @@ class UserImportTest {
 
     private ClusterImage image = UserTableTest.image("example.org");
     private boolean comparePasswords = true;
+    private boolean strict;
+    private List<String> warnings;
 
     private boolean submit(Command command) {
         Decision decision = Coordinator.decide(image, command, 0);
@@ -47,7 +51,9 @@ class UserImportTest {
                         new ByteSize(0),
                         Optional.empty(),
                         UserImport.Existing.CHANGED,
-                        comparePasswords));
+                        comparePasswords,
+                        strict));
+        warnings = users.warnings();
         if (users.bad().isEmpty()) {
             assertThat(submit(new ChangeDirectory(users.hashed()))).isTrue();
         }
@@ -116,6 +122,103 @@ class UserImportTest {
     }
 
     @Test
+    void readsMicrosoft365() {
+        String csv = """
+                Block credential,Licenses,Proxy addresses,Street address,User principal name
+                False,E3,smtp:a@example.org+SMTP:ann@example.org+smtp:a@t.onmicrosoft.com+SIP:s@example.org,,u@corp
+                True,Unlicensed,SMTP:sales@example.org+smtp:s@example.net,,sales@example.org
+                False,,SMTP:guest@example.net,,guest_example.net#EXT#@t.onmicrosoft.com
+                False,E3,SMTP:admin@t.onmicrosoft.com,,admin@t.onmicrosoft.com
+                False,Unlicensed,,,printer@example.org
+                """;
+        assertThat(load(csv))
+                .containsExactly(
+                        "2 add no password; alias a@",
+                        "3 add no password; receive-only; without alias s@example.net: its domain is not here");
+        assertThat(UserFile.parse(csv).warnings().getLast()).endsWith("skipped: lines 4, 5, 6.");
+        assertThat(submit(new Command.SetEnabled(ann().address(), false))).isTrue();
+        assertThat(load(csv)).allMatch(row -> row.contains("unchanged"));
+        assertThat(load(ExportUsersCommand.csv(image.directory(), false)))
+                .containsExactly("2 unchanged", "3 unchanged");
+    }
+
+    @Test
+    void readsExchange() {
+        assertThat(load("""
+                #TYPE Microsoft.Exchange.Data.Directory.Management.Mailbox
+                Alias,EmailAddresses,PrimarySmtpAddress,ProhibitSendReceiveQuota,UseDatabaseQuotaDefaults,\
+                RecipientTypeDetails,ForwardingSmtpAddress,DeliverToMailboxAndForward
+                nick,X400:C=US;A= ;S=x; smtp:a@example.org,ann@example.org,"1.953 GB (2,097,152,000 bytes)",False
+                b,b@example.org;c@example.org,bob@example.org,1 GB,True,UserMailbox,smtp:b@example.net,True
+                d,,discovery@example.org,Unlimited,False,DiscoveryMailbox
+                """))
+                .containsExactly(
+                        "3 add no password; quota 2000 MB; alias a@",
+                        "4 add no password; alias b@; alias c@; forward to b@example.net, keeping a copy");
+        assertThat(image.directory().aliases()).containsOnlyKeys("a@example.org", "b@example.org", "c@example.org");
+        assertThat(load("User Principal Name,Prohibit Send/Receive Quota (Byte)\nbob@example.org,1073741824"))
+                .containsExactly("2 change quota none -> 1 GB");
+        assertThat(load("address,quota\nbob,1073741824")).containsExactly("2 unchanged");
+        assertThat(warnings).containsExactly("Quotas without a unit are taken as bytes: line 2.");
+    }
+
+    @Test
+    void readsGoogleWorkspace() {
+        assertThat(load("""
+                Email Address [Required],Password [Required],Password Hash Function [UPLOAD ONLY],\
+                Status [READ ONLY],Storage limit [READ ONLY],Recovery Email
+                ann@example.org,5baa61e4c9b93f3f0682250b6cf8331b7ee68fd8,SHA-1,Active,15.0GB,ann@example.net
+                gus@example.org,****,,Suspended, --,
+                """)).containsExactly("2 add password hash; quota 15 GB", "3 add no password; disabled");
+        assertThat(ann().passwordHash()).startsWith("{SHA1}5baa");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ann@example.org\nbob@example.org\n",
+                "Our staff;\n;\n\"ann@example.org\";\nRoe, Bob <bob@example.org>",
+                "Ann <ann@example.org>; bob@example.org",
+                "address\nann@example.org\nbob@example.org",
+                "Mail\nName;E-Mail;Role;State\nAnn;ann@example.org;User;Active\nBob;bob@example.org",
+                "Username,Email\nu1,ann@example.org\nu2,bob@example.org",
+                "Address,Email\n1 High Street,ann@example.org\n,bob@example.org",
+                "address,email\nann@example.org,home@example.net\nbob@example.org,"
+            })
+    void findsTheAddresses(String text) {
+        load(text);
+        assertThat(image.directory().users()).containsOnlyKeys("ann@example.org", "bob@example.org");
+    }
+
+    @Test
+    void severalAddressesOnEachLineAreNoList() {
+        assertThatThrownBy(() -> load("a@example.org,b@example.org\nc@example.org,d@example.org"))
+                .hasMessageContaining("no row names the columns");
+        assertThat(UserFile.parse("all@example.org\n  ann@example.org").format())
+                .isEqualTo("Postfix table");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"****", "••••••••", "XXXXXXXXXXXXX", "<hidden>", "NULL", "#NAME?", "-"})
+    void aMaskIsNoPassword(String mask) {
+        load("address,password,hash\nann," + mask + ",HASH");
+        assertThat(load("address,password\nann," + mask + "\nbob@example.org," + mask))
+                .containsExactly("2 unchanged", "3 add no password");
+        assertThat(warnings.getFirst()).endsWith("not taken as passwords: lines 2, 3.");
+        assertThat(load("dn: uid=ann\nmail: ann@example.org\nuserPassword: " + mask))
+                .containsExactly("1 unchanged");
+        assertThat(ann().passwordHash()).isEqualTo(SSHA);
+    }
+
+    @Test
+    void aStrictImportAppliesTheUsersOwnRule() {
+        strict = true;
+        assertThat(load("address,password\nann,1\nbob,bob@example.org\ncarl,{PLAIN}**********\ndora,HASH"))
+                .map(row -> row.split(" ", 3)[1])
+                .containsExactly("error", "error", "add", "add");
+    }
+
+    @Test
     void readsLdif() {
         assertThat(load("""
                 version: 1
@@ -154,6 +257,16 @@ class UserImportTest {
             password | {CRAM-MD5}1bfeb22fbbf859dd | not supported
             password | with,comma | more cells
             quota | "1,000 MB" | thousands
+            password | 5f4dcc3b5aa765d61d8327deb882cf99 | lacks its {SCHEME}
+            password | *2470C0C06DEE42FD1618BB99005ADCA2EC9D1E19 | lacks its {SCHEME}
+            password | W6ph5Mm5Pz8GgiULbPgzG37mj9g= | lacks its {SCHEME}
+            password | !$1$saltsalt$qjXMvbEw8oaL.CzflDtaK/ | damaged
+            password | pbkdf2_sha256$600000$salt$W6ph5Mm5Pz8GgiULbPgz | lacks its {SCHEME}
+            password | {SASL}ann | not supported
+            quota | 2048 | ambiguous
+            quota | 0.5 | ambiguous
+            EmailAddresses | Microsoft.Exchange.Data.ProxyAddressCollection | -join
+            Block credential | maybe | Block credential is yes or no
             enabled | maybe | yes or no
             forward | nobody | no user
             """)

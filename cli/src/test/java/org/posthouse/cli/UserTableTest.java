@@ -75,7 +75,7 @@ class UserTableTest {
 
     private static UserImport.Options adding(String quota) {
         return new UserImport.Options(
-                Optional.empty(), ByteSize.parse(quota), Optional.empty(), UserImport.Existing.REFUSED, false);
+                Optional.empty(), ByteSize.parse(quota), Optional.empty(), UserImport.Existing.REFUSED, false, false);
     }
 
     static ClusterImage image(String... domains) {

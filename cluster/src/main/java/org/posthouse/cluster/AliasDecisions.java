@@ -45,7 +45,8 @@ final class AliasDecisions {
             return unknown.get();
         }
         Set<String> servers = new TreeSet<>();
-        if (!walk(directory.with(new Event.AliasPut(alias, false)), address, address, servers)) {
+        if (!targets.stream()
+                .allMatch(target -> !target.equals(address) && walk(directory, target, address, servers))) {
             return Coordinator.refused("alias " + address + " would lead to itself");
         }
         boolean mailboxes = targets.stream()

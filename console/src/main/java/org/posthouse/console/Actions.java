@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.posthouse.admin.Account;
 import org.posthouse.admin.Problem;
 
 /// Receives the forms of `action.jte`: runs the operation that a form names, and goes on to a page.
@@ -22,6 +23,7 @@ final class Actions {
         if (!LOCAL_PATH.matcher(then).matches()) {
             throw new Problem(400, "the form leads to no page of the console");
         }
+        checkUser(visit);
         JsonNode result = visit.run(visit.field("operation"), arguments(visit));
         String message = result.path("message").asText("done");
         if (!result.path("done").asBoolean(true)) {
@@ -29,6 +31,18 @@ final class Actions {
         }
         // What was only begun is shown by the page as it goes on; a notice would soon be out of date.
         visit.redirect(then, visit.field("wait").equals("false") ? "" : Text.sentence(message));
+    }
+
+    /// Stricter than the commands, which scripts depend on.
+    private static void checkUser(Visit visit) {
+        String operation = visit.field("operation");
+        if (operation.equals("user add") || operation.equals("user password")) {
+            Account.requireStrong(visit.secret("password"), visit.field("address"));
+        }
+        String quota = visit.field(operation.equals("user quota") ? "size" : "quota");
+        if (operation.startsWith("user ") && quota.matches("[\\d.,]+") && !quota.equals("0")) {
+            throw new Problem(400, "the quota needs a unit, such as " + quota + " MB");
+        }
     }
 
     /// Every other field that is filled in. One named `member[]` holds several values.

@@ -36,7 +36,7 @@ record ImportPages(Operations operations) {
     }
 
     private void upload(Visit visit) {
-        ObjectNode file = visit.arguments("file");
+        ObjectNode file = visit.arguments("file").put("strict", true);
         if (visit.field("apply").isEmpty()) {
             visit.show("userImport", Map.of("preview", preview(visit, file)));
         } else {

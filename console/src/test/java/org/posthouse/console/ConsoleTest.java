@@ -164,6 +164,20 @@ class ConsoleTest {
     }
 
     @Test
+    void administratorsFollowTheUsersPasswordRule() throws Exception {
+        for (String form : List.of(
+                "add&password=1", "password&password=1", "password&password=Ann@example.org", "quota&size=2048")) {
+            var refused = post("/do", "then=/&address=ann@example.org&operation=user+" + form);
+            assertThat(refused.statusCode()).isEqualTo(400);
+            assertThat(refused.body()).contains(form.startsWith("quota") ? "2048 MB" : "password has 10");
+        }
+        assertThat(operations.calls).isEmpty();
+        post("/do", "then=/&address=ann&operation=user+add&password=tulip+anvil+ferry");
+        post("/people/import", "file=eA");
+        assertThat(operations.calls).hasSize(2).last().asString().contains("strict=true");
+    }
+
+    @Test
     void aFormRunsItsOperationAndStaysInTheConsole() throws Exception {
         for (String away : List.of("", "//example.com", "/%5Cexample.com", "https://example.com", "/%09/example.com")) {
             assertThat(post("/do", "operation=move&then=" + away).statusCode())

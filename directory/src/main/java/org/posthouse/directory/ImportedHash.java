@@ -41,7 +41,17 @@ public final class ImportedHash {
     private static final Object ARGON2_MEMORY = new Object();
 
     private static final Pattern SCHEME = Pattern.compile("(?is)\\{([\\w-]{1,30})(?:\\.(hex|b64|base64))?}(.*)");
-    private static final Pattern HASH_LIKE = Pattern.compile("\\{[\\w.-]{3,30}}.{13,}|\\$[\\w-]{1,13}\\$.{24,}");
+    private static final Pattern HASH_LIKE = Pattern.compile(String.join(
+            "|",
+            "[!*]{0,2}(\\{[\\w.-]{3,30}}.{13,}|\\$[\\w-]{1,13}\\$.{24,})", // also of a locked account
+            "(?i:\\{(s?sha\\d*|s?md5|crypt|sasl|nt)}.*)",
+            "(?i:(pbkdf2|argon2|bcrypt|scrypt|sha\\d|md5)[\\w:-]*\\$.{24,})", // Django, Werkzeug
+            "(\\*|0x)?(\\p{XDigit}{8}){4,32}(:\\S+)?", // a digest, perhaps with a salt
+            "([\\w+/]{22}|[\\w+/]{38}|[\\w+/]{54}|[\\w+/]{86})==|([\\w+/]{27}|[\\w+/]{43}|[\\w+/]{91})=",
+            "(e1NTSE|e1NIQ|e01ENX|e0NSWVBUf|e2NyeXB0f)[\\w+/=]{16,}")); // LDIF's Base64 of {SSHA} and others
+    private static final Pattern MASK = Pattern.compile(
+            "(?i)[*•●∙·＊#?!.…_–—\\h-]+|x{3,}|System\\.Security\\.SecureString|\\\\N|#(N/A|NAME\\?|REF!|VALUE!)"
+                    + "|[*<(\\[]*(hidden|redacted|masked|encrypted|unchanged|not set|none|null|n/a)[*>)\\]]*");
     private static final Pattern PLAIN = Pattern.compile("(?is)\\{(?:plain|clear|cleartext)}(.*)");
     private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
     private static final Pattern SHA_CRYPT =
@@ -58,7 +68,12 @@ public final class ImportedHash {
 
     /// Whether a text that may be either is meant as a hash and not as a password.
     public static boolean resembles(String text) {
-        return HASH_LIKE.matcher(text).matches();
+        return HASH_LIKE.matcher(text.strip()).matches();
+    }
+
+    /// Whether it is what an export shows in place of a password, such as `****`.
+    public static boolean isMask(String text) {
+        return MASK.matcher(text.strip()).matches();
     }
 
     /// The password in `{PLAIN}password`.

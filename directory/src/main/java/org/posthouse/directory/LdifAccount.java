@@ -37,7 +37,9 @@ public record LdifAccount(
                 account ? addresses : List.of(),
                 values(entry, "userPassword")
                         .map(value ->
-                                value.startsWith("{") || ImportedHash.resembles(value) ? value : "{PLAIN}" + value)
+                                value.startsWith("{") || ImportedHash.resembles(value) || ImportedHash.isMask(value)
+                                        ? value
+                                        : "{PLAIN}" + value)
                         .findFirst()
                         .orElse(""),
                 values(entry, "mailQuota", "mailQuotaSize").findFirst().orElse(""),

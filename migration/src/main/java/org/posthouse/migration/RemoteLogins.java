@@ -16,7 +16,9 @@ import org.posthouse.directory.ExternalPasswords;
 import org.posthouse.directory.ImportedPasswords;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderTls;
+import org.posthouse.directory.RandomSecrets;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.directory.WrongPasswords;
 import org.posthouse.login.SaslPrep;
 import org.posthouse.login.Secret;
 import org.posthouse.migration.ImportAccount.Stage;
@@ -40,6 +42,8 @@ public final class RemoteLogins implements ExternalPasswords {
     private final PasswordVerifier hashes;
     private final ImportedPasswords renewals;
     private final RemoteSecrets secrets;
+    private final WrongPasswords wrong = new WrongPasswords(InstantSource.system(), (_, _) -> {});
+    private final String salt = RandomSecrets.token();
     private final Semaphore checks = new Semaphore(CHECKS_MAX);
 
     /// For one node.
@@ -58,12 +62,15 @@ public final class RemoteLogins implements ExternalPasswords {
     @Override
     public Optional<User> verify(User user, String password) throws IOException {
         ImportAccount account = account(user);
-        if (password.length() > PASSWORD_CHARS_MAX) {
+        // A phone that repeats an old password would lock the account there.
+        String attempt = WrongPasswords.fingerprint(salt, account.server(), account.login(), password);
+        if (password.length() > PASSWORD_CHARS_MAX || wrong.contains(attempt)) {
             return Optional.empty();
         }
         try {
             check(account, password);
         } catch (RemoteRefusal _) {
+            wrong.add(attempt, WrongPasswords.SHORT);
             return Optional.empty();
         } catch (IOException e) {
             if (isKnown(user, password)) { // Mail can be sent while the old server is away.

@@ -108,6 +108,8 @@ class ImportJobsTest implements ImportNode {
                 .asString()
                 .contains("New mail may be waiting");
         assertThat(logins.verify(user(), "wrong")).isEmpty();
+        assertThat(logins.verify(user(), "wrong")).isEmpty();
+        assertThat(old.commands).filteredOn(each -> each.contains("wrong")).hasSize(1);
         assertThat(logins.verify(user(), "sécret\r\nx LOGOUT")).isEmpty();
         assertThat(logins.verify(user(), "sécret")).isPresent();
         after(Duration.ZERO);
