@@ -492,8 +492,8 @@ final class UserCommand extends OperatorCommand {
         // Told, not refused: scripts written for earlier releases give short ones, and go on working.
         if (!from.weak) {
             if (ImportedHash.resembles(password)) {
-                tell(
-                        "posthouse: this looks like a hash, but is set as the password itself; 'user import' reads hashes.");
+                tell("posthouse: this looks like a hash, but is set as the password itself;"
+                        + " 'user import' reads hashes.");
             }
             Accounts.weakness(password, user)
                     .ifPresent(

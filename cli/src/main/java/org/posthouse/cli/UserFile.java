@@ -223,6 +223,7 @@ final class UserFile {
         entries.forEach((line, entry) -> {
             try {
                 LdifAccount account = LdifAccount.parse(entry, Instant.now());
+                String disabled = account.shared() ? UserTable.RECEIVE_ONLY : "no";
                 if (!account.addresses().isEmpty()) {
                     rows.add(new Row(
                             line,
@@ -232,7 +233,7 @@ final class UserFile {
                                     Column.PASSWORD_HASH, account.password(),
                                     Column.QUOTA, account.quota(),
                                     Column.FORWARD, String.join(",", account.forward()),
-                                    Column.ENABLED, account.disabled() ? "no" : ""),
+                                    Column.ENABLED, account.disabled() ? disabled : ""),
                             ""));
                 }
             } catch (IllegalArgumentException e) {

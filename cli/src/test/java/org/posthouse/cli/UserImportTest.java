@@ -238,6 +238,12 @@ class UserImportTest {
     }
 
     @Test
+    void aSharedMailboxInLdifStillGetsMail() {
+        assertThat(load("dn: cn=a\nmail: a@example.org\nuserAccountControl: 514\nmsExchRecipientTypeDetails: 4"))
+                .containsExactly("1 add no password; receive-only");
+    }
+
+    @Test
     void anLdifThatTheServerCutShortIsNamed() {
         String found = "dn: uid=ann\nmail: ann@example.org\n\n# search result\nsearch: 2\nresult: ";
         assertThat(UserFile.parse(found + "0 Success").warnings()).isEmpty();

@@ -37,7 +37,11 @@ final class Actions {
     private static void checkUser(Visit visit) {
         String operation = visit.field("operation");
         if (operation.equals("user add") || operation.equals("user password")) {
-            Account.requireStrong(visit.secret("password"), visit.field("address"));
+            try {
+                Account.requireStrong(visit.secret("password"), visit.field("address"));
+            } catch (IllegalArgumentException e) {
+                throw new Problem(400, e.getMessage());
+            }
         }
         String quota = visit.field(operation.equals("user quota") ? "size" : "quota");
         if (operation.startsWith("user ") && quota.matches("[\\d.,]+") && !quota.equals("0")) {

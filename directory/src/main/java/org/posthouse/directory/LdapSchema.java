@@ -128,11 +128,14 @@ record LdapSchema(LdapSource.Search search, LdapDialect dialect) {
             return LdapEntry.State.RECEIVE_ONLY;
         }
         if (disabled(entry, now)) {
-            return (number(entry, RECIPIENT_TYPE) & MAILBOXES_WITHOUT_LOGIN) != 0
-                    ? LdapEntry.State.RECEIVE_ONLY
-                    : LdapEntry.State.DISABLED;
+            return sharedMailbox(entry) ? LdapEntry.State.RECEIVE_ONLY : LdapEntry.State.DISABLED;
         }
         return hides(entry, "userAccountControl") ? LdapEntry.State.UNKNOWN : LdapEntry.State.ACTIVE;
+    }
+
+    /// Whether it is a mailbox of Exchange that gets mail although its account is disabled.
+    static boolean sharedMailbox(Entry entry) {
+        return (number(entry, RECIPIENT_TYPE) & MAILBOXES_WITHOUT_LOGIN) != 0;
     }
 
     /// Whether ppolicy may be rejecting even the right password.

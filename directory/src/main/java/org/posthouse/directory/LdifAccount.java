@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 /// @param addresses the primary one first; none if the entry is no mail account
 /// @param password with its `{SCHEME}`; `""` for none
 /// @param quota as it is written; `""` for none
+/// @param shared whether it gets mail even if disabled
 public record LdifAccount(
-        List<String> addresses, String password, String quota, List<String> forward, boolean disabled) {
+        List<String> addresses, String password, String quota, List<String> forward, boolean disabled, boolean shared) {
     private static final Pattern URL_VALUE = Pattern.compile("[^:]*:<");
 
     /// @param lines of one entry, unfolded and without comments
@@ -44,7 +45,8 @@ public record LdifAccount(
                         .orElse(""),
                 values(entry, "mailQuota", "mailQuotaSize").findFirst().orElse(""),
                 values(entry, "mailForwardingAddress").toList(),
-                LdapSchema.disabled(entry, now));
+                LdapSchema.disabled(entry, now),
+                LdapSchema.sharedMailbox(entry));
     }
 
     private static Entry decode(List<String> lines) {

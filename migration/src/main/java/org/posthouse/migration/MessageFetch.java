@@ -61,7 +61,8 @@ final class MessageFetch {
                 pass.progress()
                         .problem(link.localName() + ": Exchange sent its 'retrieval failed' notice instead of "
                                 + unconverted.size()
-                                + " of the messages. Export them with Outlook, or --exclude a calendar or contacts folder. UID "
+                                + " of the messages. Export them with Outlook,"
+                                + " or --exclude a calendar or contacts folder. UID "
                                 + UidSet.of(unconverted));
             }
             return complete && unconverted.isEmpty();
