@@ -10,8 +10,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import javax.net.ssl.SSLHandshakeException;
-import org.posthouse.pop3.OldServer;
 import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.TlsStreams;
 import org.posthouse.wire.WireReader;
 
 /// A connection to an old server, whose certificate has to name it. Lines are octets, one character each.
@@ -62,7 +62,7 @@ final class RemoteConnection implements Closeable {
     }
 
     private void startTls() throws IOException {
-        OldServer.Streams streams = tls.start(plain, url.host());
+        TlsStreams streams = tls.start(plain, url.host());
         in = new WireReader(streams.in());
         out = streams.out();
         secure = true;

@@ -9,6 +9,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.pop3.OldServer;
+import org.posthouse.wire.LegacyTlsClient;
+import org.posthouse.wire.TlsStreams;
 
 /// TLS to an old server, whose certificate is always verified.
 ///
@@ -22,7 +24,7 @@ public record RemoteTls(List<String> authorities, boolean legacy) implements Old
             Pattern.compile("handshake_failure|insufficient_security|terminated the handshake|Connection reset");
 
     @Override
-    public OldServer.Streams start(Socket plain, String host) throws IOException {
+    public TlsStreams start(Socket plain, String host) throws IOException {
         if (legacy) {
             return LegacyTlsClient.start(plain, host, authorities);
         }
@@ -36,7 +38,7 @@ public record RemoteTls(List<String> authorities, boolean legacy) implements Old
         } catch (IOException e) {
             throw explained(e);
         }
-        return new OldServer.Streams(layered.getInputStream(), layered.getOutputStream());
+        return new TlsStreams(layered.getInputStream(), layered.getOutputStream());
     }
 
     /// Sets no cause, since operators are shown the innermost message.

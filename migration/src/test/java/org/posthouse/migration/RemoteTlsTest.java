@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.testkit.RsaKey;
+import org.posthouse.wire.LegacyTlsClient;
 
 @Timeout(60)
 class RemoteTlsTest {

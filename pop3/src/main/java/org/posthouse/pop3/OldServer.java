@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.posthouse.mail.Octets;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.TlsStreams;
 import org.posthouse.wire.WireReader;
 
 /// A client that asks another POP3 server for the UIDLs and headers of a maildrop. It changes nothing there.
@@ -31,11 +31,8 @@ public final class OldServer implements AutoCloseable {
 
     /// Starts TLS on a connection, and verifies that the certificate is trusted and names the host.
     public interface Handshake {
-        Streams start(Socket plain, String host) throws IOException;
+        TlsStreams start(Socket plain, String host) throws IOException;
     }
-
-    /// Both directions of a TLS connection.
-    public record Streams(InputStream in, OutputStream out) {}
 
     /// Connects, in TLS unless the server is on this machine and offers none.
     ///
@@ -60,9 +57,9 @@ public final class OldServer implements AutoCloseable {
     }
 
     private void startTls(String host, Handshake tls) throws IOException {
-        Streams secure = tls.start(socket, host);
-        in = new WireReader(secure.in);
-        out = secure.out;
+        TlsStreams secure = tls.start(socket, host);
+        in = new WireReader(secure.in());
+        out = secure.out();
     }
 
     /// Logs in, reads, and logs out.

@@ -86,7 +86,7 @@ public final class Cyrus implements AutoCloseable {
                 login("admin").close();
                 return;
             } catch (IOException e) {
-                if (!(e instanceof ConnectException)
+                if (!(e.getCause() instanceof ConnectException)
                         || tries == 400
                         || Processes.ended(process, Duration.ofMillis(50))) {
                     close();

@@ -1,4 +1,4 @@
-package org.posthouse.migration;
+package org.posthouse.wire;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -36,12 +36,10 @@ import org.bouncycastle.tls.TlsServerCertificate;
 import org.bouncycastle.tls.crypto.TlsCertificate;
 import org.bouncycastle.tls.crypto.impl.bc.BcTlsCrypto;
 import org.bouncycastle.util.IPAddress;
-import org.posthouse.pop3.OldServer;
-import org.posthouse.wire.ServerTrust;
 
 /// TLS 1.0 to 1.2 for one connection. It uses Bouncy Castle because the JDK can allow old versions and ciphers only for
 /// the whole process.
-final class LegacyTlsClient extends DefaultTlsClient {
+public final class LegacyTlsClient extends DefaultTlsClient {
     private final String host;
     private final List<String> authorities;
 
@@ -51,14 +49,17 @@ final class LegacyTlsClient extends DefaultTlsClient {
         this.authorities = authorities;
     }
 
-    static OldServer.Streams start(Socket plain, String host, List<String> authorities) throws IOException {
+    /// Starts TLS, and verifies the certificate and its name.
+    ///
+    /// @param authorities trusted certificates in Base64; none for the system's
+    public static TlsStreams start(Socket plain, String host, List<String> authorities) throws IOException {
         TlsClientProtocol protocol = new TlsClientProtocol(plain.getInputStream(), plain.getOutputStream());
         try {
             protocol.connect(new LegacyTlsClient(host, authorities));
         } catch (TlsFatalAlert | TlsFatalAlertReceived e) {
             throw new SSLHandshakeException("TLS handshake failed: " + e.getMessage(), e.getCause());
         }
-        return new OldServer.Streams(protocol.getInputStream(), protocol.getOutputStream());
+        return new TlsStreams(protocol.getInputStream(), protocol.getOutputStream());
     }
 
     @Override
@@ -134,7 +135,7 @@ final class LegacyTlsClient extends DefaultTlsClient {
     }
 
     /// RFC 6125 section 6.4: the common name counts only without DNS names, and a wildcard is one whole label.
-    static boolean names(X509Certificate certificate, String host) throws CertificateException {
+    public static boolean names(X509Certificate certificate, String host) throws CertificateException {
         boolean numeric = IPAddress.isValid(host);
         List<String> names = Stream.ofNullable(certificate.getSubjectAlternativeNames())
                 .flatMap(Collection::stream)
