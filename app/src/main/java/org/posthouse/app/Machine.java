@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.frontend.FrontEndSettings.Port;
@@ -64,7 +65,18 @@ public record Machine(Path dir) implements Installation {
             SortedMap<String, String> nodes) {}
 
     /// `node/forming`, until the node has formed the cluster.
-    public record Forming(FirstPlan plan, long createdMillis) {}
+    ///
+    /// @param restore whether the cluster starts with a restore pending
+    public record Forming(FirstPlan plan, long createdMillis, boolean restore) {
+        public Forming(FirstPlan plan, long createdMillis) {
+            this(plan, createdMillis, false);
+        }
+
+        ClusterImage image() {
+            ClusterImage first = plan.image(createdMillis);
+            return restore ? BackupStatus.withRestorePending(first) : first;
+        }
+    }
 
     public static boolean holdsOne(Path dir) {
         return Files.exists(dir.resolve(NODE_FILE))
@@ -98,7 +110,7 @@ public record Machine(Path dir) implements Installation {
                 .orElseThrow(() -> new IOException("no node is to run here: " + dir + " has no " + NODE_FILE
                         + "; let this machine join with 'posthouse node join'"));
         Optional<Forming> forming = read("node/" + NodeSetup.FORMING, Forming.class);
-        Optional<ClusterImage> planned = forming.map(found -> found.plan().image(found.createdMillis()));
+        Optional<ClusterImage> planned = forming.map(Forming::image);
         return new NodeSetup(
                 file.cluster(),
                 file.name(),

@@ -28,7 +28,7 @@ final class NodeIncoming implements IncomingChecks.Cluster {
 
     @Override
     public IncomingPolicy policy() throws IOException {
-        ClusterImage image = cluster.image();
+        ClusterImage image = RestoreGate.require(cluster.image());
         if (image.nodes().isEmpty()) {
             throw new IOException("this node does not know the cluster yet");
         }

@@ -274,7 +274,7 @@ public final class NodeProcess {
     private Directory directory(
             PasswordVerifier hashes, NodeProviders providers, RemoteLogins remote, Redirects redirects) {
         return new Directory(
-                () -> image(agent.getNow(null)),
+                () -> RestoreGate.directory(image()),
                 this::newestDirectory,
                 hashes,
                 this::clusterId,
@@ -319,7 +319,8 @@ public final class NodeProcess {
     }
 
     private DirectoryImage newestDirectory() throws IOException {
-        return agent().linearizableImage(NEWEST_IMAGE_WITHIN).directory();
+        return RestoreGate.require(agent().linearizableImage(NEWEST_IMAGE_WITHIN))
+                .directory();
     }
 
     private void tell(LoginSuccess success) {

@@ -67,7 +67,9 @@ public record BackupRequest(Optional<Target> target, String key, Job job) {
         /// Into its own place if there is no mail, else beside.
         AUTOMATIC,
         IN_PLACE,
-        BESIDE
+        BESIDE,
+        /// Only messages that the account no longer has, into their own folders. From feature level 15 on.
+        MISSING
     }
 
     /// @param at Unix time; no later restore point is used

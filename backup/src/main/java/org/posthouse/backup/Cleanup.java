@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /// Deletes in two steps. A point is retired in the catalog; days later its objects go, except those that the manifest
 /// of another point names. A failed run is treated likewise once it can no longer be resumed.
 final class Cleanup {
-    private static final Duration GRACE = Duration.ofDays(2);
+    static final Duration GRACE = Duration.ofDays(2);
 
     private Cleanup() {}
 
@@ -62,5 +62,8 @@ final class Cleanup {
             repository.storage().delete(name);
         }
         catalog.retired().keySet().removeAll(due);
+        if (repository.versioned().isPresent()) {
+            catalog.swept().addAll(due);
+        }
     }
 }

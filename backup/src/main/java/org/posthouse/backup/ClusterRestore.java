@@ -1,6 +1,7 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -28,7 +29,7 @@ final class ClusterRestore {
         this.job = job;
         host = job.host();
         try {
-            point = job.point(job.points(at).getFirst());
+            point = job.point(job.repository().points(at).getFirst());
             saved = job.reader().read(point.cluster(), Point.Configuration.class);
         } catch (DamagedException e) {
             throw new IOException(e.getMessage() + "; choose an earlier restore point with --at", e);
@@ -56,6 +57,9 @@ final class ClusterRestore {
         if (!occupied) {
             host.require(UpdateRegistry.of("", Field.RESTORING_CLUSTER.set(point.id())));
         }
+        if (!occupied && host.image().featureLevel() >= ClusterImage.NEIGHBOURS_LEVEL) {
+            host.require(UpdateRegistry.of("", Field.RESTORE_PENDING.set(true)));
+        }
         host.addKeys(saved.keys());
         configuration.settings(point.id());
         for (String group : point.servers().keySet()) {
@@ -67,7 +71,11 @@ final class ClusterRestore {
             mail(group, "", resumed);
         }
         configuration.registry(IMPORT_JOBS);
-        host.require(UpdateRegistry.of("", Field.RESTORING_CLUSTER.set("")));
+        host.require(UpdateRegistry.of(
+                "",
+                Field.RESTORING_CLUSTER.set(""),
+                Field.RESTORE_PENDING.set(""),
+                Field.RESTORED_FROM.set(point.id())));
         List<String> others = host.image().directory().users().keySet().stream()
                 .filter(address -> !saved.image().directory().has(address))
                 .toList();
@@ -111,6 +119,10 @@ final class ClusterRestore {
             configuration.directory(new DirectoryImage(new TreeMap<>(), users, new TreeMap<>()), true);
             place = BackupRequest.Place.IN_PLACE;
         }
+        if (place == BackupRequest.Place.MISSING) {
+            missing(group);
+            return job.summary("");
+        }
         String below = Restoring.below(place, hasMail(job.live().of(group)), point.id());
         mail(group, below, false);
         return job.summary(below);
@@ -123,6 +135,41 @@ final class ClusterRestore {
             }
         }
         return false;
+    }
+
+    /// The saved accounts that the virtual server still has.
+    private List<String> accounts(ClusterImage image, String group) {
+        Map<String, DirectoryImage.User> present = Restoring.users(image);
+        Map<String, DirectoryImage.User> former = Restoring.users(saved.image());
+        List<String> accounts = new ArrayList<>();
+        for (String user : point.servers().get(group).accounts().keySet()) {
+            if (Mailbox.communal(user)
+                    || (present.containsKey(user)
+                            && present.get(user).virtualServer().equals(group))) {
+                accounts.add(user);
+            } else if (former.containsKey(user)) {
+                job.report()
+                        .notes
+                        .add(former.get(user).address()
+                                + " was removed since, and is left out; see --into of 'posthouse restore mailbox'.");
+            }
+        }
+        return accounts;
+    }
+
+    private void missing(String group) throws IOException {
+        Map<String, Point.Ref> accounts = point.servers().get(group).accounts();
+        MissingRestore restore = new MissingRestore(job, group, point);
+        for (String user : accounts(host.newest(), group)) {
+            try {
+                Point.Account account = job.reader().read(accounts.get(user), Point.Account.class);
+                restore.folders(account, account.mailbox().folders(), new MailRestore.Route(user, user, ""));
+            } catch (DamagedException e) {
+                job.report().problem("the mail of " + user + " is not restored: " + e.getMessage());
+            }
+        }
+        restore.addNotes();
+        job.warnOfQuotas(group, accounts.keySet(), "");
     }
 
     private void mail(String group, String below, boolean resumed) throws IOException {
@@ -138,20 +185,10 @@ final class ClusterRestore {
             restore.quarantine();
             restore.news();
         }
-        Map<String, DirectoryImage.User> present = Restoring.users(image);
-        Map<String, DirectoryImage.User> former = Restoring.users(saved.image());
-        for (String user : server.accounts().keySet()) {
-            if (Mailbox.communal(user)
-                    || (present.containsKey(user)
-                            && present.get(user).virtualServer().equals(group))) {
-                restore.wholeAccount(user, below, resumed);
-            } else if (former.containsKey(user)) {
-                job.report()
-                        .notes
-                        .add(former.get(user).address()
-                                + " was removed since, and is left out; see --into of 'posthouse restore mailbox'.");
-            }
+        for (String user : accounts(image, group)) {
+            restore.wholeAccount(user, below, resumed);
         }
+        job.warnOfQuotas(group, server.accounts().keySet(), below);
         if (below.isEmpty() && restore.services() > 0) {
             job.report()
                     .notes

@@ -11,14 +11,15 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
@@ -29,6 +30,9 @@ import org.posthouse.mailstore.StoreSnapshot;
 final class Job implements Closeable {
     private static final Duration CATALOG_WAIT_MAX = Duration.ofDays(1);
     private static final Duration CATALOG_POLL = Duration.ofMillis(200);
+
+    /// Time to undo a change of the retention that drops restore points.
+    private static final Duration EXPIRY_DELAY = Duration.ofDays(1);
 
     private final BackupHost host;
     private final BackupRequest request;
@@ -124,21 +128,13 @@ final class Job implements Closeable {
                     + " belongs to another cluster. If this one was restored or"
                     + " recovered from it, run 'posthouse backup setup' with --take-over");
         }
-        return new Repository.Catalog(image.id(), catalog.points(), catalog.retired(), catalog.damaged());
+        return catalog.ownedBy(image.id());
     }
 
     String setUp(BackupRequest.Setup setup) throws IOException {
-        long every = setup.everyMillis()
-                .orElse(
-                        Field.EVERY.entry(image).isPresent()
-                                ? Field.EVERY.number(image)
-                                : Duration.ofDays(1).toMillis());
-        String keep = setup.keep()
-                .or(() -> Field.KEEP.entry(image).map(Registry.Entry::value))
-                .orElse(BackupRetention.USUAL);
-        BackupRetention.parse(keep);
-        List<UpdateRegistry.Write> writes = new ArrayList<>(List.of(Field.EVERY.set(every), Field.KEEP.set(keep)));
-        setup.startMillis().ifPresent(start -> writes.add(Field.START.set(start)));
+        setup.keep().ifPresent(BackupRetention::parse);
+        BackupPolicy previous = BackupPolicy.of(image).orElse(BackupPolicy.DEFAULT);
+        List<UpdateRegistry.Write> writes = new ArrayList<>();
         Target target = target();
         if (request.target().isPresent() || !request.key().isEmpty() || setup.takeOver()) {
             BackupKey key = repository().key();
@@ -147,22 +143,62 @@ final class Job implements Closeable {
             writes.add(Field.STORAGE
                     .set(BackupJson.MAPPER.writeValueAsString(target.withSecret("")))
                     .withSecret(target.bucket() ? host.seal(target.secretKey()) : ""));
-            if (adopted(setup.takeOver()).catalog().points().isEmpty() || !regular()) {
+            Repository repository = adopted(setup.takeOver());
+            Repository.Catalog catalog = repository.catalog();
+            if (setup.takeOver()) {
+                Optional<BackupPolicy> saved = BackupPolicy.saved(repository, catalog);
+                // After a recovery, this cluster's own settings are newer than those of any restore point.
+                previous = (regular() ? catalog.policy() : saved).orElse(previous);
+                if (saved.isEmpty()) {
+                    report.notes.add("No schedule or retention to take over was found in " + target + ".");
+                }
+            }
+            if (catalog.points().isEmpty() || !regular()) {
+                writes.add(Field.LOCK_FAILURE.set(""));
                 writes.add(Field.SINCE.set(now.toEpochMilli()));
                 Stream.of(BackupSchedule.values()).forEach(each -> writes.addAll(each.forgotten()));
             }
         }
+        BackupPolicy policy = previous.with(setup);
+        writes.addAll(policy.writes());
+        if (savePolicy(policy, previous, !regular() || !policy.keep().equals(previous.keep()))) {
+            writes.add(Field.KEEP_ALL_UNTIL.set(now.plus(EXPIRY_DELAY).toEpochMilli()));
+            report.notes.add((image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL
+                            ? "The next backup may expire them."
+                            : "Nothing expires for " + EXPIRY_DELAY.toHours() + " hours.")
+                    + " To keep them, run 'posthouse backup setup' with a longer --keep.");
+        }
         host.require(new UpdateRegistry(writes, ""));
         return "Backups go to " + target + (target.bucket() || request.target().isEmpty() ? "" : " on " + host.node())
-                + ", "
-                + (every == 0
-                        ? "without a schedule"
-                        : "every "
-                                + Duration.ofMillis(every)
-                                        .toString()
-                                        .substring(2)
-                                        .toLowerCase(Locale.ROOT))
-                + "; kept: " + keep + ".";
+                + ", " + policy.text() + ".";
+    }
+
+    /// Copies the policy to the catalog, if that can be reached, and names the restore points that it drops.
+    ///
+    /// @param newRetention whether the retention is new to these restore points
+    /// @return whether it may drop any
+    private boolean savePolicy(BackupPolicy policy, BackupPolicy previous, boolean newRetention) {
+        try {
+            Repository repository = existing();
+            Repository.Catalog catalog = own(repository);
+            if (!catalog.policy().equals(Optional.of(policy))) {
+                repository.write(catalog.with(policy));
+            }
+            Set<String> dropped =
+                    newRetention ? policy.dropped(catalog.points().navigableKeySet(), previous, now) : Set.of();
+            dropped.forEach(id -> report.points.add(catalog.points().get(id)));
+            if (!dropped.isEmpty()) {
+                report.notes.add("Warning: '" + policy.keep() + "' drops the restore points listed, " + dropped.size()
+                        + " of " + catalog.points().size() + ".");
+            }
+            return !dropped.isEmpty();
+        } catch (IOException e) {
+            report.notes.add("The backup could not be updated: " + ResultDraft.reason(e));
+            if (newRetention) {
+                report.notes.add("Warning: '" + policy.keep() + "' may drop restore points.");
+            }
+            return newRetention;
+        }
     }
 
     String confirmKey() throws IOException {
@@ -178,12 +214,24 @@ final class Job implements Closeable {
     }
 
     String backUp(JobLock lock) throws IOException {
+        if (regular() && BackupStatus.restorePending(image)) {
+            throw new IOException("the restore of this cluster has not finished, so a backup would be incomplete");
+        }
         Repository repository = regular() ? existing() : adopted(false);
-        Repository.Catalog catalog = own(repository);
+        Repository.Catalog catalog =
+                regular() ? own(repository).with(BackupPolicy.of(image).orElseThrow()) : own(repository);
         try {
             Cleanup.sweep(repository, catalog, oldestReader()); // first, so that a full disk gets room
         } catch (IOException e) {
             report.notes.add("Expired backups are not deleted: " + ResultDraft.reason(e));
+            warn(report.notes.getLast());
+        }
+        BucketUpkeep bucket = new BucketUpkeep(repository, catalog, report);
+        try {
+            bucket.purgeVersions(now);
+        } catch (IOException e) {
+            report.notes.add("Deleting old versions failed (s3:ListBucketVersions, s3:DeleteObjectVersion): "
+                    + ResultDraft.reason(e));
             warn(report.notes.getLast());
         }
         Map<String, StoreSnapshot> stores = snapshots.all();
@@ -203,9 +251,15 @@ final class Job implements Closeable {
             }
             run.commit(
                     point,
-                    regular() ? Optional.of(BackupRetention.parse(Field.KEEP.text(image))) : Optional.empty(),
+                    regular() && now.toEpochMilli() >= Field.KEEP_ALL_UNTIL.number(image)
+                            ? Optional.of(BackupRetention.parse(Field.KEEP.text(image)))
+                            : Optional.empty(),
                     clock.instant());
             report.point = point.id();
+            String lockFailure = BackupSchedule.shortened(bucket.extendLocks(lock, clock.instant()));
+            if (regular() && !lockFailure.equals(Field.LOCK_FAILURE.text(image))) {
+                host.require(UpdateRegistry.of("", Field.LOCK_FAILURE.set(lockFailure)));
+            }
             return "Restore point " + point.id() + " has " + report.progress() + "; "
                     + BackupResult.size(point.summary().addedBytes()) + " were added to " + target() + " by "
                     + host.node()
@@ -224,7 +278,7 @@ final class Job implements Closeable {
 
     String drill(boolean full, JobLock writer) throws IOException {
         Restoring job = restoring();
-        Point point = job.point(job.points(Long.MAX_VALUE).getFirst());
+        Point point = job.point(job.repository().points(Long.MAX_VALUE).getFirst());
         report.point = point.id();
         long total = point.summary().bytes();
         long budget = DrillRotation.restoreBytes(total);

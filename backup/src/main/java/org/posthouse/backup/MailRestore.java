@@ -122,7 +122,7 @@ final class MailRestore {
             if (resumed && old.isPresent() && complete(saved, folder, old.get())) {
                 report.count(folder.messages(), folder.bytes());
             } else {
-                folder(user, saved, folder, route, present);
+                folder(user, saved, folder, route, present, UidSet.EMPTY);
             }
             if (subscribed.contains(folder.name()) || !route.below.isEmpty()) {
                 user.execute(new Action.Subscribe(user.user(), name, true));
@@ -147,14 +147,16 @@ final class MailRestore {
         return storedAs.replaceFirst("#\\d+$", "") + ", " + folder.name();
     }
 
-    private void folder(UserMail user, Point.Account saved, Folder folder, Route route, Map<String, Folder> present)
+    /// @param skipped saved messages to leave out
+    void folder(
+            UserMail user, Point.Account saved, Folder folder, Route route, Map<String, Folder> present, UidSet skipped)
             throws IOException {
         Optional<Folder> old = Optional.ofNullable(present.get(route.below + folder.name()));
         long uidNext = numbers.uidNext(user, folder, route, present);
         Filling filling = new Filling();
         long id;
         try {
-            id = filling.fill(user, saved, folder, uidNext);
+            id = filling.fill(user, saved, folder, uidNext, skipped);
         } catch (IOException e) {
             if (!(e.getCause() instanceof StoreException refusal && refusal.kind() == StoreException.Kind.GONE)) {
                 throw e;
@@ -162,7 +164,7 @@ final class MailRestore {
             shared.clear(); // Somebody has already deleted a restored message whose body was to be shared.
             report.count(-filling.messages, -filling.bytes);
             filling = new Filling();
-            id = filling.fill(user, saved, folder, uidNext);
+            id = filling.fill(user, saved, folder, uidNext, skipped);
         }
         // Clients see the staging folder. A message that they took from it must not replace its original.
         if (filling.messages > 0 && count(user, id) < filling.messages) {
@@ -297,13 +299,15 @@ final class MailRestore {
         long messages;
         long bytes;
 
-        long fill(UserMail user, Point.Account saved, Folder folder, long uidNext) throws IOException {
+        long fill(UserMail user, Point.Account saved, Folder folder, long uidNext, UidSet skipped) throws IOException {
             try (FolderWriter writer = user.writer(
                     Action.ImportFolder.named(STAGING).uids(0, uidNext).replacing())) {
                 for (StoreSnapshot.Page page : folder.pages()) {
                     try {
                         for (Point.Item item : reader.read(saved.items(folder, page), Point.Item[].class)) {
-                            add(writer, item);
+                            if (!skipped.contains(item.message().uid())) {
+                                add(writer, item);
+                            }
                         }
                     } catch (DamagedException e) {
                         lost(e).add(

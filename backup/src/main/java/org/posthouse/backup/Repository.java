@@ -9,11 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -40,11 +43,32 @@ record Repository(Storage storage, BackupKey key, Path work) {
     /// @param cluster the id of the one that may write
     /// @param retired since when, Unix time: expired points, and runs that have not finished
     /// @param damaged packs on which no new point builds
+    /// @param locked how far S3 object locks were last extended
+    /// @param swept in a versioned bucket: runs that [Cleanup] is done with, and of which versions may remain
     record Catalog(
             String cluster,
             NavigableMap<String, BackupResult.Summary> points,
             Map<String, Long> retired,
-            PackSet damaged) {}
+            PackSet damaged,
+            Optional<BackupPolicy> policy,
+            Optional<ObjectLocks.Extended> locked,
+            Set<String> swept) {
+        Catalog {
+            swept = swept == null ? new TreeSet<>() : swept;
+        }
+
+        Catalog ownedBy(String id) {
+            return new Catalog(id, points, retired, damaged, policy, locked, swept);
+        }
+
+        Catalog with(BackupPolicy changed) {
+            return new Catalog(cluster, points, retired, damaged, Optional.of(changed), locked, swept);
+        }
+
+        Catalog with(ObjectLocks.Extended changed) {
+            return new Catalog(cluster, points, retired, damaged, policy, Optional.of(changed), swept);
+        }
+    }
 
     /// Whether there is a backup, of which the label may be lost.
     ///
@@ -81,8 +105,7 @@ record Repository(Storage storage, BackupKey key, Path work) {
     void adopt(String cluster) throws IOException {
         Path file = Files.write(temporary(), BackupJson.MAPPER.writeValueAsBytes(new Label(FORMAT, key.fingerprint())));
         storage.put(LABEL, file, Sha256.of(file));
-        Catalog before = catalog();
-        write(new Catalog(cluster, before.points, before.retired, before.damaged));
+        write(catalog().ownedBy(cluster));
         if (!catalog().cluster.equals(cluster)) {
             throw new IOException("the storage does not give back what was written to it");
         }
@@ -91,7 +114,14 @@ record Repository(Storage storage, BackupKey key, Path work) {
     /// With the points that are stored but not in it, so that losing it loses no point.
     Catalog catalog() throws IOException {
         Catalog catalog = read(CATALOG, Catalog.class)
-                .orElseGet(() -> new Catalog("", new TreeMap<>(), new TreeMap<>(), new PackSet()));
+                .orElseGet(() -> new Catalog(
+                        "",
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        new PackSet(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        new TreeSet<>()));
         for (String name : names("points/")) {
             Matcher id = POINT.matcher(name);
             if (id.matches() && !catalog.points.containsKey(id.group(1)) && !catalog.retired.containsKey(id.group(1))) {
@@ -99,6 +129,23 @@ record Repository(Storage storage, BackupKey key, Path work) {
             }
         }
         return catalog;
+    }
+
+    /// The ids of restore points up to a time, newest first; at least one.
+    List<String> points(long at) throws IOException {
+        Collection<BackupResult.Summary> all =
+                catalog().points().descendingMap().values();
+        List<String> ids = all.stream()
+                .filter(point -> point.seconds() <= at)
+                .map(BackupResult.Summary::id)
+                .toList();
+        if (ids.isEmpty()) {
+            throw new IOException(
+                    all.isEmpty()
+                            ? "the backup has no restore point"
+                            : "no restore point is that old; 'posthouse backup list' shows them");
+        }
+        return ids;
     }
 
     /// Only for folders with few objects.
@@ -231,6 +278,11 @@ record Repository(Storage storage, BackupKey key, Path work) {
             }
             out.write(buffer, 0, count);
         }
+    }
+
+    /// The storage, if it is a bucket that keeps versions. Known once an object was read or written.
+    Optional<S3Storage> versioned() {
+        return storage instanceof S3Storage bucket && bucket.versioned() ? Optional.of(bucket) : Optional.empty();
     }
 
     Path temporary() throws IOException {

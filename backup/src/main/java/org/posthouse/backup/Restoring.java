@@ -1,17 +1,23 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage;
+import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FolderWriter;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.UserMail;
 
 /// What the restores of one job share.
 record Restoring(
@@ -24,22 +30,8 @@ record Restoring(
     private static final DateTimeFormatter FOLDER_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HHmm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
-    /// The ids of restore points up to a time, newest first; at least one.
-    List<String> points(long at) throws IOException {
-        Collection<BackupResult.Summary> all =
-                repository.catalog().points().descendingMap().values();
-        List<String> ids = all.stream()
-                .filter(point -> point.seconds() <= at)
-                .map(BackupResult.Summary::id)
-                .toList();
-        if (ids.isEmpty()) {
-            throw new IOException(
-                    all.isEmpty()
-                            ? "the backup has no restore point"
-                            : "no restore point is that old; 'posthouse backup list' shows them");
-        }
-        return ids;
-    }
+    private static final Pattern COPY = Pattern.compile("Restored \\d{4}-\\d\\d-\\d\\d \\d{4}/");
+    private static final double QUOTA_WARNING_SHARE = 0.9;
 
     Point point(String id) throws IOException {
         return repository.point(id).orElseThrow(() -> new DamagedException("restore point " + id));
@@ -56,6 +48,49 @@ record Restoring(
         return place == BackupRequest.Place.BESIDE || (place == BackupRequest.Place.AUTOMATIC && occupied)
                 ? "Restored " + FOLDER_TIME.format(Point.time(point)) + "/"
                 : "";
+    }
+
+    /// Whether a folder is one that a restore put [#below] another.
+    static boolean isCopy(String folder) {
+        return COPY.matcher(folder).lookingAt();
+    }
+
+    /// Names the users whom a restore has left near or over their quota.
+    ///
+    /// @param accounts by name in the store
+    void warnOfQuotas(String group, Set<String> accounts, String below) throws IOException {
+        int before = report.notes.size();
+        for (DirectoryImage.User user : host.image().directory().users().values()) {
+            long quota = user.quotaBytes();
+            if (quota > 0 && user.virtualServer().equals(group) && accounts.contains(user.storedAs())) {
+                long used = host.mail(group, user.storedAs()).folders().stream()
+                        .mapToLong(UserMail.Folder::bytes)
+                        .sum();
+                if (used >= quota * QUOTA_WARNING_SHARE) {
+                    report.notes.add(
+                            "Warning: " + user.address() + " now uses " + BackupResult.size(used) + " of a quota of "
+                                    + BackupResult.size(quota) + (used >= quota ? ", so new mail is deferred." : "."));
+                }
+            }
+        }
+        if (report.notes.size() > before) {
+            report.notes.add("Raise the quota with 'posthouse user quota'"
+                    + (below.isEmpty() ? "." : ", or delete the restored copy and restore with --missing."));
+        }
+    }
+
+    /// Adds a saved message under a new UID.
+    void append(FolderWriter writer, Point.Item item) throws IOException {
+        StoreSnapshot.Message message = item.message();
+        try (InputStream body = reader.open(item.eml())) {
+            writer.add(
+                    0,
+                    "",
+                    Flags.ofNames(message.flags()).minus(Flags.of(Flags.DELETED)),
+                    new Action.Stamp(message.date(), message.zoneMinutes()),
+                    body);
+        }
+        report.count(1, message.body().length());
     }
 
     /// Those who have mail, removed ones too, by name in the store.

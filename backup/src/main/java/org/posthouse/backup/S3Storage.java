@@ -1,15 +1,25 @@
 package org.posthouse.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -39,11 +49,13 @@ final class S3Storage implements Storage {
     private static final int TRIES = 8;
     private static final int TEXT_BYTES_MAX = 4 << 20;
     private static final long OBJECT_BYTES_MAX = 2L << 30;
-    private static final int PAGES_MAX = 1_000_000;
+    static final int PAGES_MAX = 1_000_000;
+    static final int NOT_IMPLEMENTED = 501;
 
     /// A whole request may take so many times the longest silence.
     private static final int REQUEST_SILENCES = 30;
 
+    private static final Map<String, String> NO_CONTENT = Map.of(SignatureV4.CONTENT, Sha256.of(""));
     private static final Pattern ERROR = Pattern.compile("<(?:Code|Message)>([^<]{1,200})");
 
     private final Target target;
@@ -51,6 +63,7 @@ final class S3Storage implements Storage {
     private final String prefix;
     private final Duration silence;
     private final Duration firstPause;
+    private volatile boolean versioned;
 
     /// @param silence after which a request is given up
     /// @param firstPause before the second try; it doubles with each further one
@@ -63,13 +76,39 @@ final class S3Storage implements Storage {
         this.firstPause = firstPause;
     }
 
-    private interface Exchange {
+    interface Exchange {
         HttpConnection.Response make(HttpConnection http, URI uri, Map<String, String> headers) throws IOException;
     }
 
     @Override
     public void put(String name, Path file, String sha256) throws IOException {
-        require(request("PUT", path(name), sha256, (http, uri, headers) -> http.upload(uri, headers, file)));
+        Map<String, String> sums = checksums(sha256, Files.newInputStream(file));
+        require(request("PUT", path(name), sums, (http, uri, headers) -> http.upload(uri, headers, file)));
+    }
+
+    /// Amazon requires `Content-MD5` or a newer checksum header under Object Lock. All other servers know this one.
+    private static Map<String, String> checksums(String sha256, InputStream content) throws IOException {
+        try (content) {
+            MessageDigest md5 = MessageDigest.getInstance("MD5");
+            new DigestInputStream(content, md5).transferTo(OutputStream.nullOutputStream());
+            return Map.of(
+                    SignatureV4.CONTENT,
+                    sha256,
+                    "content-md5",
+                    Base64.getEncoder().encodeToString(md5.digest()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("MD5 is not available", e);
+        }
+    }
+
+    /// Whether any response so far has named an object's version.
+    boolean versioned() {
+        return versioned;
+    }
+
+    /// What the keys of all objects begin with.
+    String prefix() {
+        return prefix;
     }
 
     @Override
@@ -77,7 +116,7 @@ final class S3Storage implements Storage {
         return found(request(
                 "GET",
                 path(name),
-                Sha256.of(""),
+                NO_CONTENT,
                 (http, uri, headers) -> http.download(uri, headers, into, OBJECT_BYTES_MAX)));
     }
 
@@ -105,7 +144,7 @@ final class S3Storage implements Storage {
         }
     }
 
-    private Element xml(String text) throws IOException {
+    Element xml(String text) throws IOException {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
@@ -117,12 +156,20 @@ final class S3Storage implements Storage {
         }
     }
 
-    private static String text(Element parent, String name) {
+    static String text(Element parent, String name) {
         NodeList found = parent.getElementsByTagName(name);
         return found.getLength() == 0 ? "" : found.item(0).getTextContent();
     }
 
-    private String path(String name) {
+    Instant time(Element parent, String name) throws IOException {
+        try {
+            return Instant.parse(text(parent, name));
+        } catch (DateTimeParseException e) {
+            throw new IOException(target.endpoint() + " sent an invalid " + name, e);
+        }
+    }
+
+    String path(String name) {
         return "/" + SignatureV4.encoded(prefix + name).replace("%2F", "/");
     }
 
@@ -134,7 +181,7 @@ final class S3Storage implements Storage {
         return true;
     }
 
-    private String require(HttpConnection.Response response) throws IOException {
+    String require(HttpConnection.Response response) throws IOException {
         if (response.status() / 100 != 2) {
             throw new IOException(target + " answers " + response.status()
                     + ERROR.matcher(response.body())
@@ -146,18 +193,30 @@ final class S3Storage implements Storage {
         return response.body();
     }
 
-    private HttpConnection.Response request(String method, String rest) throws IOException {
-        return request(
-                method, rest, Sha256.of(""), (http, uri, headers) -> http.send(method, uri, headers, new byte[0]));
+    /// @param rest what follows the bucket in the URI; parameters sorted, each with `=`, as they are signed
+    HttpConnection.Response request(String method, String rest) throws IOException {
+        return request(method, rest, NO_CONTENT, (http, uri, headers) -> http.send(method, uri, headers, new byte[0]));
     }
 
-    private HttpConnection.Response request(String method, String rest, String sha256, Exchange exchange)
+    HttpConnection.Response putXml(String rest, String xml) throws IOException {
+        byte[] body = xml.getBytes(UTF_8);
+        return request(
+                "PUT",
+                rest,
+                checksums(Sha256.of(xml), new ByteArrayInputStream(body)),
+                (http, uri, headers) -> http.send("PUT", uri, headers, body));
+    }
+
+    HttpConnection.Response request(String method, String rest, Map<String, String> more, Exchange exchange)
             throws IOException {
         URI uri = URI.create(target.endpoint() + "/" + bucket + rest);
         for (int attempt = 1; true; attempt++) {
             try (SocketDeadline deadline = new SocketDeadline(silence.multipliedBy(REQUEST_SILENCES))) {
                 HttpConnection.Response response = exchange.make(
-                        new HttpConnection(connect(uri, deadline), TEXT_BYTES_MAX), uri, signed(method, uri, sha256));
+                        new HttpConnection(connect(uri, deadline), TEXT_BYTES_MAX), uri, signed(method, uri, more));
+                if (response.headers().containsKey("x-amz-version-id")) {
+                    versioned = true;
+                }
                 if (attempt == TRIES || !passing(response)) {
                     return response;
                 }
@@ -177,20 +236,16 @@ final class S3Storage implements Storage {
     }
 
     private static boolean passing(HttpConnection.Response response) {
-        return response.status() >= 500
+        return (response.status() >= 500 && response.status() != NOT_IMPLEMENTED)
                 || response.status() == 429
                 || response.status() == 408
                 || response.body().contains("<Code>RequestTimeout<");
     }
 
-    private Map<String, String> signed(String method, URI uri, String sha256) {
-        SortedMap<String, String> headers = new TreeMap<>(Map.of(
-                "host",
-                uri.getAuthority(),
-                SignatureV4.CONTENT,
-                sha256,
-                SignatureV4.DATE,
-                Point.TIME.format(Instant.now())));
+    private Map<String, String> signed(String method, URI uri, Map<String, String> more) {
+        SortedMap<String, String> headers = new TreeMap<>(more);
+        headers.put("host", uri.getAuthority());
+        headers.put(SignatureV4.DATE, Point.TIME.format(Instant.now()));
         headers.put("authorization", SignatureV4.authorization(target, method, uri, headers));
         return headers;
     }

@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.DirectoryImage;
-import org.posthouse.mail.Flags;
 import org.posthouse.mail.UnicodeCasemap;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FolderWriter;
@@ -53,7 +52,7 @@ final class UserRestore {
         this.report = job.report();
         this.image = job.host().newest();
         this.user = user;
-        this.points = job.points(at).iterator();
+        this.points = job.repository().points(at).iterator();
     }
 
     private static Optional<Home> home(ClusterImage image, String user) {
@@ -155,7 +154,11 @@ final class UserRestore {
                 home.orElseThrow().storedAs, to.storedAs, Restoring.below(request.place(), occupied, report.point));
         MailRestore restore = new MailRestore(
                 job.reader(), name -> job.host().mail(to.group, name), live, job.age(chosen.point), report);
-        if (request.folder().isEmpty()) {
+        if (request.place() == BackupRequest.Place.MISSING) {
+            MissingRestore missing = new MissingRestore(job, to.group, chosen.point);
+            missing.folders(chosen.account, folders, route);
+            missing.addNotes();
+        } else if (request.folder().isEmpty()) {
             restore.account(chosen.account, route, false);
             if (route.from().equals(route.to())) {
                 Point.Server saved = chosen.point.servers().get(home.orElseThrow().group);
@@ -171,6 +174,7 @@ final class UserRestore {
         } else {
             restore.folders(chosen.account, folders, route, false);
         }
+        job.warnOfQuotas(to.group, Set.of(to.storedAs), route.below());
         return job.summary(route.below());
     }
 
@@ -230,19 +234,13 @@ final class UserRestore {
             }
             Action.ImportFolder folder = Action.ImportFolder.named(name);
             try (FolderWriter writer = job.host()
-                            .mail(to.group, to.storedAs)
-                            .writer(present.containsKey(name) ? folder : folder.subscribe());
-                    InputStream body = job.reader().open(each.item.eml())) {
-                writer.add(
-                        0,
-                        "",
-                        Flags.ofNames(message.flags()).minus(Flags.of(Flags.DELETED)),
-                        new Action.Stamp(message.date(), message.zoneMinutes()),
-                        body);
+                    .mail(to.group, to.storedAs)
+                    .writer(present.containsKey(name) ? folder : folder.subscribe())) {
+                job.append(writer, each.item);
                 writer.finish();
             }
-            report.count(1, message.body().length());
         }
+        job.warnOfQuotas(to.group, Set.of(to.storedAs), "");
         return job.summary(below);
     }
 

@@ -50,6 +50,9 @@ final class FakeBucket implements AutoCloseable {
         String method = exchange.getRequestMethod();
         String key = exchange.getRequestURI().getPath().replaceFirst("/mail/?", "");
         int fault = faults.applyAsInt(method + " " + key);
+        if (method.equals("PUT") && !exchange.getRequestHeaders().containsKey("Content-MD5")) {
+            fault = 400; // as Amazon does under Object Lock
+        }
         if (fault == SILENCE) {
             return;
         }

@@ -56,6 +56,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
     final Jobs jobs;
     String unreachable = "";
     Runnable beforeEachRequest = () -> {};
+    Runnable beforeEachImage = () -> {};
     Instant now = Instant.parse("2026-03-02T12:00:00Z");
     Map<String, String> keys = Map.of("secret-keys", UUID.randomUUID().toString());
 
@@ -224,6 +225,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
 
     @Override
     public ClusterImage newest() {
+        beforeEachImage.run();
         return image;
     }
 

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.Command;
 import org.posthouse.cluster.DirectoryImage;
 import org.posthouse.cluster.Event;
@@ -83,10 +84,13 @@ class RestoreTest extends WithBackup {
             BackupRequest restore = named(new BackupRequest.RestoreCluster(NEWEST, false));
             other.unreachable = BOB;
             assertThatThrownBy(() -> other.run(restore)).hasMessage("no owner");
+            assertThat(other.status().problems(0)).map(BackupStatus.Problem::id).containsExactly("restore");
+            assertThatThrownBy(() -> other.run(new BackupRequest.Run())).hasMessageContaining("has not finished");
             long done = other.id(ANN, "INBOX");
             other.unreachable = "";
             other.append(BOB, "INBOX", "meanwhile");
             other.run(restore);
+            assertThat(other.status().restoring()).isFalse();
             assertThat(other.id(ANN, "INBOX")).isEqualTo(done);
             assertThat(other.texts(BOB, "INBOX")).containsExactly("1 his", "2 meanwhile");
         }

@@ -59,7 +59,10 @@ final class BackupCommand extends OperatorCommand {
                             description = "Daily, weekly, monthly and yearly (y) restore points (at first '"
                                     + BackupRetention.USUAL + "').")
                     Optional<String> keep,
-            @Option(names = "--take-over", description = "Continue the backup of the cluster that this one replaces.")
+            @Option(
+                            names = "--take-over",
+                            description = "Continue the backup of the cluster that this one replaces, with its"
+                                    + " schedule and retention.")
                     boolean takeOver)
             throws IOException {
         try {

@@ -49,26 +49,8 @@ final class BackupOptions {
             description = "The node whose folder is meant (default: one that has the backup, else this machine's).")
     private Optional<String> node = Optional.empty();
 
-    @Option(names = "--endpoint", paramLabel = "URL", description = "S3: the server, e.g. https://s3.example.net.")
-    private Optional<String> endpoint = Optional.empty();
-
-    @Option(
-            names = "--credentials-file",
-            paramLabel = "FILE",
-            description = "S3: has aws_access_key_id and aws_secret_access_key.")
-    private Optional<Path> credentials = Optional.empty();
-
-    @Option(
-            names = "--region",
-            paramLabel = "NAME",
-            description = "S3: the region (default: that in the endpoint, or us-east-1).")
-    private Optional<String> region = Optional.empty();
-
-    @Option(
-            names = "--ca",
-            paramLabel = "FILE",
-            description = "S3: trust this authority (PEM) instead of the system's.")
-    private Optional<Path> ca = Optional.empty();
+    @Mixin
+    private BucketOptions bucket;
 
     /// For commands that read a backup.
     static final class From {
@@ -113,21 +95,24 @@ final class BackupOptions {
             throw new IOException(
                     "backup and restore need this release on all nodes; see 'posthouse upgrade --finish'");
         }
+        if (onlyMissing(job) && image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
+            throw new IOException("--missing needs this release on all nodes; see 'posthouse upgrade --finish'");
+        }
         Target target = Target.at(
                 location.or(() -> BackupStatus.Field.TARGET.entry(image).map(Registry.Entry::value))
                         .orElseThrow(() -> new IOException("backups are not set up: run 'posthouse backup"
                                 + " setup --to DIR', or name a backup with --from")));
-        boolean way = Stream.of(endpoint, credentials, region, ca).anyMatch(Optional::isPresent);
-        if (way && !(target.bucket() && endpoint.isPresent() && credentials.isPresent())) {
-            throw command.wrong("S3 takes s3://BUCKET, --endpoint and --credentials-file together");
-        }
-        Optional<Target> given = way
-                ? Optional.of(target.reachedAt(endpoint.get(), region, ca, credentials.get()))
-                : location.map(_ -> target);
+        Optional<Target> given =
+                bucket.given() ? Optional.of(bucket.applyTo(target, command::wrong)) : location.map(_ -> target);
         return BackupService.run(
                 node(control, image, target),
                 new BackupRequest(given, key, job),
                 progress -> command.tell("... " + progress));
+    }
+
+    private static boolean onlyMissing(BackupRequest.Job job) {
+        return (job instanceof BackupRequest.RestoreFolders folders && folders.place() == BackupRequest.Place.MISSING)
+                || (job instanceof BackupRequest.RestoreServer server && server.place() == BackupRequest.Place.MISSING);
     }
 
     private Link node(ClusterControl control, ClusterImage image, Target target) throws IOException {

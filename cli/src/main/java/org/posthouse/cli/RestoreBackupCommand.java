@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             "  posthouse backup list ann",
             "  posthouse restore folder ann Projects/2026",
             "  posthouse restore folder ann INBOX --at '2026-03-01 14:00'",
+            "  posthouse restore mailbox ann --missing --at 3d",
             "  posthouse restore message ann invoice march"
         })
 final class RestoreBackupCommand extends OperatorCommand {
@@ -60,6 +61,17 @@ final class RestoreBackupCommand extends OperatorCommand {
         private boolean beside;
     }
 
+    /// Where whole folders go.
+    static final class FolderPlace {
+        @Mixin
+        private Where where;
+
+        @Option(
+                names = "--missing",
+                description = "Only messages that are in no folder any more, into their own folders.")
+        private boolean missing;
+    }
+
     /// Whose mail.
     static final class Who {
         @Parameters(index = "0", paramLabel = "USER", description = USER)
@@ -67,6 +79,13 @@ final class RestoreBackupCommand extends OperatorCommand {
 
         @Option(names = "--into", paramLabel = "USER", description = "Give the mail to this user instead.")
         private String into = "";
+    }
+
+    private BackupRequest.Place place(FolderPlace given) {
+        if (given.missing && (given.where.inPlace || given.where.beside)) {
+            throw wrong("--missing cannot be combined with --in-place or --beside");
+        }
+        return given.missing ? BackupRequest.Place.MISSING : place(given.where);
     }
 
     private BackupRequest.Place place(Where where) {
@@ -86,7 +105,7 @@ final class RestoreBackupCommand extends OperatorCommand {
     int folder(
             @Mixin BackupOptions.From from,
             @Mixin When when,
-            @Mixin Where where,
+            @Mixin FolderPlace where,
             @Mixin Who who,
             @Parameters(
                             index = "1",
@@ -104,7 +123,7 @@ final class RestoreBackupCommand extends OperatorCommand {
             name = "mailbox",
             mixinStandardHelpOptions = true,
             description = {"Restore all folders of a user.", WHERE})
-    int mailbox(@Mixin BackupOptions.From from, @Mixin When when, @Mixin Where where, @Mixin Who who)
+    int mailbox(@Mixin BackupOptions.From from, @Mixin When when, @Mixin FolderPlace where, @Mixin Who who)
             throws IOException {
         return folders(from, when, place(where), who, "");
     }
@@ -169,7 +188,7 @@ final class RestoreBackupCommand extends OperatorCommand {
     int server(
             @Mixin BackupOptions.From from,
             @Mixin When when,
-            @Mixin Where where,
+            @Mixin FolderPlace where,
             @Parameters(paramLabel = "SERVER", description = "E.g. vs1.") String server)
             throws IOException {
         BackupRequest.Place place = place(where);
@@ -181,7 +200,8 @@ final class RestoreBackupCommand extends OperatorCommand {
             mixinStandardHelpOptions = true,
             description = {
                 "Restore users, settings, keys and all mail into a new cluster.",
-                "Make that first with 'posthouse setup', on any machines. If the restore is interrupted, run it again."
+                "On a new machine use 'posthouse setup --restore', which rejects no mail in the meantime.",
+                "If the restore is interrupted, run it again."
             },
             footer = "%nExample: posthouse restore cluster --from /mnt/backup --key-file backup.key")
     int cluster(

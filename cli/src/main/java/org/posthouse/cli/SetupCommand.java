@@ -11,9 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.posthouse.app.HostNames;
 import org.posthouse.app.Machine;
 import org.posthouse.app.Subprocess;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Command.AddUser;
@@ -73,6 +75,9 @@ final class SetupCommand implements Callable<Integer> {
     private Optional<Path> tokenFile = Optional.empty();
 
     @Mixin
+    private SetupRestore restore;
+
+    @Mixin
     private SetupNetwork network;
 
     @Option(names = "--foreground", description = "Keep running like 'posthouse run', for a container.")
@@ -110,6 +115,8 @@ final class SetupCommand implements Callable<Integer> {
         if (join && (creates() || !admit.isEmpty() || !settings.isEmpty())) {
             throw new ParameterException(spec.commandLine(), "--join goes with none of the first machine's options");
         }
+        restore.checkUsage(
+                Stream.of(cluster, domain, user, passwordFile).anyMatch(Optional::isPresent) || !settings.isEmpty());
         questions = new Questions(
                 OperatorCommand.terminal(), System.in, spec.commandLine().getOut());
         Machine machine = dir.thisMachine();
@@ -142,12 +149,16 @@ final class SetupCommand implements Callable<Integer> {
     }
 
     private boolean creates() {
-        return create || cluster.isPresent() || domain.isPresent() || user.isPresent();
+        return create || restore.wanted() || cluster.isPresent() || domain.isPresent() || user.isPresent();
     }
 
     /// Asks, and writes nothing before all answers are good.
     private Optional<FirstUser> write(SetupFolder folder) throws IOException {
         folder.requireUsable();
+        if (restore.wanted()) {
+            restore.create(folder, network.checked(Optional.empty()));
+            return Optional.empty();
+        }
         Optional<String> way =
                 join ? Optional.of("join") : Optional.of("create").filter(_ -> creates());
         if (questions
@@ -167,7 +178,7 @@ final class SetupCommand implements Callable<Integer> {
             return HostNames.bare(typed);
         });
         FirstUser first = firstUser(mailDomain);
-        folder.create(node, name, mailDomain);
+        folder.create(node, folder.plan(node, name, "vs1", mailDomain), false);
         return Optional.of(first);
     }
 
@@ -227,7 +238,10 @@ final class SetupCommand implements Callable<Integer> {
             control.await(UP_MAX, "the start of " + node, status -> serves(status, node, frontEnd));
             new Companions(node).register(machine, control);
             ClusterImage image = control.image();
-            if (image.nodes().size() == 1
+            boolean pending = BackupStatus.restorePending(image);
+            if (!pending
+                    && !restore.wanted()
+                    && image.nodes().size() == 1
                     && image.directory().users().isEmpty()
                     && !image.directory().domains().isEmpty()) {
                 populate(control, image, first);
@@ -239,6 +253,12 @@ final class SetupCommand implements Callable<Integer> {
                     Optional<Path> file = tokenFile.map(path -> Files.isDirectory(path) ? path.resolve(name) : path);
                     Admitting.forSetup(file).node(machine, name, false, this::say);
                 }
+            }
+            if (restore.wanted()) {
+                restore.run(control, node, this::say);
+            } else if (pending) {
+                say("Mail is deferred until 'posthouse setup --restore' has finished on the first machine.");
+                return;
             }
             if (admit.isEmpty()) {
                 machine.frontEndFile().ifPresent(file -> say("Mail is served as " + file.hostName() + "."));

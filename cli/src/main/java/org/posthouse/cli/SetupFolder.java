@@ -55,13 +55,22 @@ record SetupFolder(Machine machine, SetupNetwork network) {
         }
     }
 
+    /// A cluster of this machine alone.
+    FirstPlan plan(Admitting.NodeClaims node, String cluster, String server, String domain) throws IOException {
+        return new NewMachine(machine, node).plan(cluster, FIRST_NODE, List.of(server), List.of(domain));
+    }
+
     /// For the first machine of a cluster.
-    void create(Admitting.NodeClaims node, String cluster, String domain) throws IOException {
-        NewMachine made = new NewMachine(machine, node);
-        FirstPlan plan = made.plan(cluster, FIRST_NODE, List.of("vs1"), List.of(domain));
+    ///
+    /// @param restore whether it starts with a restore pending
+    void create(Admitting.NodeClaims node, FirstPlan plan, boolean restore) throws IOException {
+        String domain = plan.domains().getFirst();
         Companions companions = new Companions(FIRST_NODE);
         begin();
-        Machine.NodeFile file = made.create(plan, companions.operatorPeer());
+        Machine.NodeFile file = new NewMachine(machine, node).create(plan, companions.operatorPeer());
+        if (restore) {
+            machine.write(new Machine.Forming(plan, System.currentTimeMillis(), true));
+        }
         if (network.frontEnd()) {
             String host = network.hostName().orElse(Companions.hostName(domain));
             NewMachine.certify(

@@ -1,7 +1,9 @@
 package org.posthouse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -29,11 +32,15 @@ import org.posthouse.app.AccessFile;
 import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.Machine;
 import org.posthouse.app.NodeProcess;
+import org.posthouse.backup.BackupKey;
 import org.posthouse.cluster.Outsider;
 import org.posthouse.frontend.FrontEndSettings.Port;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.MarkedMessage;
+import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.ScriptedNames;
+import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
 import picocli.CommandLine;
 
@@ -50,6 +57,7 @@ class SetupTest {
     private final Set<Machine> started = ConcurrentHashMap.newKeySet();
     private int base;
     private String password;
+    private Runnable afterStart = () -> {};
 
     @BeforeEach
     void prepare() throws IOException {
@@ -69,6 +77,7 @@ class SetupTest {
             if (started.add(machine)) {
                 running.add(NodeProcess.start(machine.node(), RemoteCommands::new));
                 running.add(FrontEndProcess.start(machine.frontEnd()));
+                afterStart.run();
             }
             return "";
         });
@@ -89,6 +98,8 @@ class SetupTest {
         "--create --port gopher=70, knows no 'gopher'",
         "--create --join, --join goes with none",
         "--admit n2, is given on the first machine",
+        "--restore backup --key-file key --user ann, from the backup",
+        "--create --key-file key, need --restore",
     })
     void nothingIsWrittenAfterAWrongAnswer(String words, String said) throws IOException {
         Path dir = Files.createDirectory(top.resolve(FIRST));
@@ -140,6 +151,68 @@ class SetupTest {
                             .filter(Outsider::evicted)
                             .map(Outsider::name))
                     .containsExactlyInAnyOrder("n1-front", "n1-admin");
+        }
+    }
+
+    @Test
+    void aRestoreDefersMailAndLoginsUntilItIsDone() throws Exception {
+        ScriptedNames dns = new ScriptedNames();
+        running.add(dns);
+        setup(
+                        FIRST,
+                        "--cluster acme --domain example.org --user ann --no-check --set outgoing=kept"
+                                + " --set name-servers=127.0.0.1:"
+                                + dns.address().getPort() + password)
+                .done();
+        File backup = top.resolve("backup").toFile();
+        File unmounted = top.resolve("unmounted").toFile();
+        String key = " --key-file " + top.resolve("key");
+        Typed.on(new CommandLine(new BackupCommand()), top.resolve(FIRST), "run --to " + backup + key)
+                .done();
+        String restore = "--no-check --restore " + backup;
+        assertThat(setup(FIRST, restore + key).refusal()).contains("restore cluster");
+
+        Path wrongKey =
+                Files.writeString(top.resolve("wrong"), BackupKey.generate().secret());
+        assertThat(setup(SECOND, restore + " --key-file " + wrongKey).refusal()).contains("is encrypted with");
+        assertThat(setup(SECOND, restore + key + " --at 2020-01-01").refusal()).contains("that old");
+        assertThat(top.resolve(SECOND)).isEmptyDirectory();
+
+        afterStart = () -> assertThat(backup.renameTo(unmounted)).isTrue();
+        assertThat(setup(SECOND, restore + key).refusal()).contains("still deferred");
+        assertThat(setup(SECOND, "--no-check").done()).contains("deferred until");
+        var refusals = Stream.<Callable<?>>of(() -> deliver("ann@example.org"), this::messagesOfAnn)
+                .map(FutureTask::new)
+                .toList();
+        refusals.forEach(Thread::startVirtualThread);
+        for (var refusal : refusals) {
+            assertThatThrownBy(refusal::get).cause().isInstanceOfSatisfying(RefusedException.class, e -> assertThat(
+                            e.temporary())
+                    .as(e.answer())
+                    .isTrue());
+        }
+
+        assertThat(unmounted.renameTo(backup)).isTrue();
+        assertThat(setup(SECOND, restore + key).done()).contains("Restored", "served as mail.example.org");
+        assertThat(deliver("ann@example.org")).isEqualTo(250);
+        assertThatThrownBy(() -> deliver("nobody@example.org")).hasMessageContaining("550");
+        assertThat(setup(SECOND, restore + key).done()).contains("already restored");
+        assertThat(messagesOfAnn()).isEqualTo(1);
+    }
+
+    private int deliver(String recipient) throws IOException {
+        try (SmtpClient client =
+                SmtpClient.connect(SmtpClient.Protocol.SMTP, new InetSocketAddress(SECOND, base + 2), Wait.PATIENCE)) {
+            return client.deliver("eve@example.net", recipient, MarkedMessage.of("1", recipient, 500))
+                    .code();
+        }
+    }
+
+    private long messagesOfAnn() throws IOException {
+        try (ImapClient client = ImapClient.connect(new InetSocketAddress(SECOND, base + 3), Wait.PATIENCE)) {
+            client.startTls();
+            client.login("ann@example.org", "long-secret");
+            return client.select("INBOX").exists();
         }
     }
 

@@ -1,5 +1,6 @@
 package org.posthouse.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,8 @@ import java.util.Optional;
 /// @param everyMillis between two scheduled backups; 0 if there is no schedule
 /// @param keyConfirmed whether the operator has shown a copy of the key
 /// @param backupFailure why the latest backup failed; `""` if it did not
+/// @param lockFailure why the latest backup could not extend its S3 object locks; `""` if it could
+/// @param restoring see [#restorePending]
 public record BackupStatus(
         String target,
         long since,
@@ -20,15 +23,24 @@ public record BackupStatus(
         long lastBackup,
         String backupFailure,
         long lastDrill,
-        String drillFailure) {
+        String drillFailure,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String lockFailure,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restoring) {
     /// In the registry.
     public static final String TABLE = "backup";
+
+    /// Why a node fails each lookup while [#restorePending].
+    public static final String RESTORING = "the cluster is being restored";
 
     /// Between two drills.
     public static final long DRILL_EVERY_MILLIS = 7 * 86_400_000L;
 
     /// How long a backup or drill may take before it is overdue.
     private static final long GRACE_MILLIS = 86_400_000L;
+
+    public BackupStatus {
+        lockFailure = lockFailure == null ? "" : lockFailure;
+    }
 
     /// The entries of [#TABLE].
     public enum Field {
@@ -38,11 +50,13 @@ public record BackupStatus(
         EVERY,
         START,
         KEEP,
+        KEEP_ALL_UNTIL,
         FINGERPRINT,
         CONFIRMED,
         LAST_BACKUP,
         BACKUP_FAILURE,
         BACKUP_TRIED,
+        LOCK_FAILURE,
         LAST_DRILL,
         DRILL_FAILURE,
         DRILL_TRIED,
@@ -50,7 +64,9 @@ public record BackupStatus(
         WRITER,
         VERIFIER,
         RESTORER,
-        RESTORING_CLUSTER;
+        RESTORING_CLUSTER,
+        RESTORE_PENDING,
+        RESTORED_FROM;
 
         /// Its entry, if it is set.
         public Optional<Registry.Entry> entry(ClusterImage image) {
@@ -91,12 +107,32 @@ public record BackupStatus(
                 Field.LAST_BACKUP.number(image),
                 Field.BACKUP_FAILURE.text(image),
                 Field.LAST_DRILL.number(image),
-                Field.DRILL_FAILURE.text(image));
+                Field.DRILL_FAILURE.text(image),
+                Field.LOCK_FAILURE.text(image),
+                restorePending(image));
     }
 
-    /// None unless backups are set up.
+    /// Whether a new cluster waits for its restore to finish. Until then it defers all mail and logins.
+    public static boolean restorePending(ClusterImage image) {
+        return Field.RESTORE_PENDING.entry(image).isPresent();
+    }
+
+    /// A first image for which [#restorePending] holds.
+    public static ClusterImage withRestorePending(ClusterImage first) {
+        return new RegistryUpdated(List.of(Field.RESTORE_PENDING.set(true)), "").applyTo(first, 1, 0);
+    }
+
+    /// None unless backups are set up or a restore is pending.
     public List<Problem> problems(long now) {
         List<Problem> found = new ArrayList<>();
+        if (restoring) {
+            found.add(new Problem(
+                    "restore",
+                    "The restore of this cluster has not finished",
+                    "all mail is deferred, and nobody can log in",
+                    "if it was interrupted, repeat 'posthouse setup --restore' or 'posthouse restore cluster'",
+                    0));
+        }
         if (target.isEmpty()) {
             return found;
         }
@@ -116,6 +152,14 @@ public record BackupStatus(
                     "newer mail is in no backup",
                     "check " + target + ", then run 'posthouse backup run'",
                     backupFailure.isEmpty() ? backupDue : 0));
+        }
+        if (!lockFailure.isEmpty()) {
+            found.add(new Problem(
+                    "backup-lock",
+                    "Extending the backup's object locks failed: " + lockFailure,
+                    "older parts of the newest restore point can be deleted",
+                    "check the bucket's permissions, then run 'posthouse backup run'",
+                    0));
         }
         long drillDue = Math.max(since, lastDrill) + DRILL_EVERY_MILLIS;
         if (!drillFailure.isEmpty() || overdue(drillDue, now)) {

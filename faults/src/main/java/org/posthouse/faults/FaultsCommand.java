@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             ColdStart.class,
             Wipe.class,
             BackupCampaign.class,
+            RestoreCampaign.class,
             Grow.class,
             RollingUpgrade.class,
             SuccessiveLosses.class,

@@ -48,6 +48,7 @@ final class Release implements Callable<Integer> {
             "cold-start",
             "wipe",
             "backup",
+            "restore",
             "grow",
             "upgrade",
             "losses",

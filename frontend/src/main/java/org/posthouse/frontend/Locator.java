@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.DirectoryClient.Located;
 import org.posthouse.directory.DirectoryClient.Verified;
@@ -181,7 +182,7 @@ final class Locator implements AddressBook {
         long until = System.nanoTime() + deadline.toNanos();
         IOException last = new IOException("no link to any node");
         BlockingQueue<Outcome<T>> outcomes = new LinkedBlockingQueue<>();
-        for (Duration longest = attempt; true; longest = longest.multipliedBy(2)) {
+        for (Duration longest = attempt; true; longest = min(deadline, longest.multipliedBy(2))) {
             List<Link> toAsk = inOrder();
             int underWay = 0;
             for (int next = 0; next < toAsk.size() || underWay > 0; ) {
@@ -204,6 +205,9 @@ final class Locator implements AddressBook {
                     underWay--;
                     last = outcome.failure();
                 }
+            }
+            if (String.valueOf(last.getMessage()).contains(BackupStatus.RESTORING)) {
+                throw last; // Unlike a failover, this is not worth waiting for.
             }
             pause(until, last);
         }

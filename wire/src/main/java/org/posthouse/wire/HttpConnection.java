@@ -51,10 +51,14 @@ public final class HttpConnection {
     /// Sends a request and reads the whole response.
     ///
     /// @param headers besides `Host` and `Content-Length`
-    /// @param body sent with POST only
+    /// @param body sent with POST and PUT only
     public Response send(String method, URI uri, Map<String, String> headers, byte[] body) throws IOException {
         return exchange(
-                method, uri, headers, method.equals("POST") ? new ByteArrayEntity(body, null) : null, this::body);
+                method,
+                uri,
+                headers,
+                method.equals("POST") || method.equals("PUT") ? new ByteArrayEntity(body, null) : null,
+                this::body);
     }
 
     /// PUTs a file.

@@ -1,0 +1,83 @@
+package org.posthouse.testkit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A MinIO server on loopback, with its data in a given folder.
+public final class Minio implements AutoCloseable {
+    public static final String USER = "posthouse";
+    public static final String PASSWORD = "only-for-tests";
+
+    private final int port = FreePorts.one();
+    private final Path folder;
+    private Process process;
+
+    public Minio(Path folder) throws IOException {
+        this.folder = folder;
+        start();
+    }
+
+    private static Optional<Path> program() {
+        return Stream.of(("/opt/minio/bin:" + System.getenv("PATH")).split(":"))
+                .map(each -> Path.of(each, "minio"))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /// Why it cannot run here; empty if it can.
+    public static Optional<String> missing() {
+        return program().isPresent()
+                ? Optional.empty()
+                : Optional.of("minio is neither in /opt/minio/bin nor on the PATH");
+    }
+
+    /// Starts it again after [#close], and waits until it serves.
+    public void start() throws IOException {
+        Path log = folder.resolve("minio.log");
+        ProcessBuilder builder = new ProcessBuilder(
+                program().orElseThrow().toString(),
+                "server",
+                "--address",
+                "127.0.0.1:" + port,
+                folder.resolve("data").toString());
+        builder.environment().clear();
+        builder.environment()
+                .putAll(Map.of(
+                        "HOME",
+                        folder.toString(),
+                        "MINIO_ROOT_USER",
+                        USER,
+                        "MINIO_ROOT_PASSWORD",
+                        PASSWORD,
+                        "MINIO_BROWSER",
+                        "off",
+                        "MINIO_UPDATE",
+                        "off"));
+        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            Wait.until(
+                    "MinIO serves",
+                    () -> !process.isAlive() || Files.readString(log).contains("API: http"));
+        } catch (AssertionError e) {
+            close();
+            throw e;
+        }
+        if (!process.isAlive()) {
+            throw new IOException("MinIO failed to start: " + Files.readString(log));
+        }
+    }
+
+    public String endpoint() {
+        return "http://127.0.0.1:" + port;
+    }
+
+    /// Kills it.
+    @Override
+    public void close() {
+        var _ = Processes.ended(process.destroyForcibly(), Wait.PATIENCE);
+    }
+}
