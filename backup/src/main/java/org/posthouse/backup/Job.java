@@ -145,10 +145,9 @@ final class Job implements Closeable {
                     .withSecret(target.bucket() ? host.seal(target.secretKey()) : ""));
             Repository repository = adopted(setup.takeOver());
             Repository.Catalog catalog = repository.catalog();
-            if (setup.takeOver()) {
+            if (setup.takeOver() && !regular()) { // A recovered cluster still has its own.
                 Optional<BackupPolicy> saved = BackupPolicy.saved(repository, catalog);
-                // After a recovery, this cluster's own settings are newer than those of any restore point.
-                previous = (regular() ? catalog.policy() : saved).orElse(previous);
+                previous = saved.orElse(previous);
                 if (saved.isEmpty()) {
                     report.notes.add("No schedule or retention to take over was found in " + target + ".");
                 }
@@ -184,8 +183,10 @@ final class Job implements Closeable {
             if (!catalog.policy().equals(Optional.of(policy))) {
                 repository.write(catalog.with(policy));
             }
-            Set<String> dropped =
-                    newRetention ? policy.dropped(catalog.points().navigableKeySet(), previous, now) : Set.of();
+            BackupPolicy applied = catalog.policy().orElse(previous); // perhaps by another cluster
+            Set<String> dropped = newRetention || !applied.keep().equals(policy.keep())
+                    ? policy.dropped(catalog.points().navigableKeySet(), applied, now)
+                    : Set.of();
             dropped.forEach(id -> report.points.add(catalog.points().get(id)));
             if (!dropped.isEmpty()) {
                 report.notes.add("Warning: '" + policy.keep() + "' drops the restore points listed, " + dropped.size()

@@ -89,6 +89,15 @@ class TakeOverTest extends WithBackup {
     }
 
     @Test
+    void takingABackupBackKeepsTheOwnRetention() throws IOException {
+        try (OneNode trial = new OneNode(dir.resolve("trial"))) {
+            trial.run(named(keep("1d", true)));
+        }
+        node.run(named(keep("", true)));
+        assertThat(BackupPolicy.of(node.image())).contains(POLICY);
+    }
+
+    @Test
     void aChangeWhileTheBackupIsUnreachableWaitsToo() throws IOException {
         Path away = Files.move(backup, dir.resolve("unmounted"));
         assertThat(node.run(keep("1d", false)).notes()).anyMatch(note -> note.contains("may drop"));

@@ -255,6 +255,9 @@ final class SetupCommand implements Callable<Integer> {
                 }
             }
             if (restore.wanted()) {
+                for (String name : admit) { // The restored keys need a majority of the nodes.
+                    control.await(UP_MAX, "the start of " + name, status -> serves(status, name, Optional.empty()));
+                }
                 restore.run(control, node, this::say);
             } else if (pending) {
                 say("Mail is deferred until 'posthouse setup --restore' has finished on the first machine.");

@@ -156,12 +156,6 @@ class ReleasedTest {
         assertMail(commit);
         assertThat(Typed.on(POSTHOUSE, folder.dir(), "folder list --json").done())
                 .contains("firm.talk", "talk@example.org", "author");
-        assertThat(Typed.on(POSTHOUSE, folder.dir(), "restore server vs1 --missing --from " + backupAndKey())
-                        .done())
-                .contains("Restored 0 messages");
-        assertThat(Typed.on(POSTHOUSE, folder.dir(), "backup setup --take-over --to " + backupAndKey())
-                        .done())
-                .contains("without a schedule");
         assertJmap(commit);
     }
 
@@ -210,6 +204,12 @@ class ReleasedTest {
         assertMail(SECOND, "/messages");
         assertThat(Typed.on(POSTHOUSE, folder.dir(), "folder list --json").done())
                 .contains("firm.talk", "talk@example.org", "author");
+        assertThat(Typed.on(POSTHOUSE, folder.dir(), "restore server vs1 --missing --from " + backupAndKey())
+                        .done())
+                .contains("Restored 0 messages");
+        assertThat(Typed.on(POSTHOUSE, folder.dir(), "backup setup --take-over --to " + backupAndKey())
+                        .done())
+                .contains("without a schedule");
     }
 
     @Test

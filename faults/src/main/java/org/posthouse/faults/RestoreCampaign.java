@@ -47,11 +47,14 @@ final class RestoreCampaign extends Campaign {
     @Option(names = "--from", paramLabel = "CHECKOUT", description = "An earlier release that writes the backup.")
     private Optional<Path> earlier = Optional.empty();
 
-    @Option(names = "--backup-dir", paramLabel = "FOLDER", defaultValue = "/dev/shm",
-description = "Where the backup's temporary folder is made; nodes refuse /tmp. Default: ${DEFAULT-VALUE}.")
-private Path backupParent;
+    @Option(
+            names = "--backup-dir",
+            paramLabel = "FOLDER",
+            defaultValue = "/dev/shm",
+            description = "Where the backup's temporary folder is made; nodes refuse /tmp. Default: ${DEFAULT-VALUE}.")
+    private Path backupParent;
 
-private final AtomicInteger ids = new AtomicInteger();
+    private final AtomicInteger ids = new AtomicInteger();
     private final AtomicInteger deferrals = new AtomicInteger();
 
     @Override
@@ -82,7 +85,8 @@ private final AtomicInteger ids = new AtomicInteger();
         endsWithThis(fresh);
         endsWithThis(old);
         earlier.map(Path::toAbsolutePath).ifPresent(old::install);
-        String backup = Files.createTempDirectory(backupParent, "posthouse-backup").toString();
+        String backup =
+                Files.createTempDirectory(backupParent, "posthouse-backup").toString();
         String key = old.folder().resolve("key").toString();
         try (ScriptedNames dns = new ScriptedNames()) {
             fill(old, dns, backup, key);
@@ -114,8 +118,8 @@ private final AtomicInteger ids = new AtomicInteger();
             report().expect(policy.endsWith("every 720h; kept: " + KEEP + "."), "inherited: %s", policy);
             report().say("%s", fresh.command(COMMAND_LIMIT, "backup", "check").strip());
         } finally {
-Wipe.delete(Path.of(backup));
-}
+            Wipe.delete(Path.of(backup));
+        }
     }
 
     /// Mail and one backup on each of the last days.

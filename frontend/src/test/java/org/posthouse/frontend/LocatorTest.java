@@ -109,6 +109,13 @@ class LocatorTest {
     }
 
     @Test
+    void doublingTheTimeOfAnAttemptDoesNotOverflow() throws IOException {
+        new Node("n1", "local vs1 a@x").silentFor = 3;
+        Locator late = locator(PLENTY, Duration.ofSeconds(Long.MAX_VALUE / 4)); // as after some sixty rounds
+        assertThat(late.locate("a@x", PLENTY).virtualServer()).isEqualTo("vs1");
+    }
+
+    @Test
     void aPositiveAnswerIsKeptForAWhile() throws IOException {
         Node n1 = new Node("n1", "local vs1 a@x");
         assertThat(locator.locate("a@x", PLENTY).virtualServer()).isEqualTo("vs1");
