@@ -13,7 +13,6 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.testkit.RefusedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
