@@ -62,7 +62,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 17;
+    public static final int FEATURE_LEVEL = 18;
+
+    /// From this level on users move and share between virtual servers, and there are team mailboxes and sites.
+    public static final int ORGANISATION_LEVEL = 18;
 
     /// From this level on there are Sieve scripts, spam lessons, retention and legal holds.
     public static final int RULES_LEVEL = 17;
