@@ -64,6 +64,8 @@ public record BackupStatus(
         DRILL_TRIED,
         DRILL_ROTATION,
         WRITER,
+        /// The value of [#WRITER] while that backup takes its snapshots.
+        SNAPSHOTS,
         VERIFIER,
         RESTORER,
         RESTORING_CLUSTER,
@@ -117,6 +119,14 @@ public record BackupStatus(
     /// Whether a new cluster waits for its restore to finish. Until then it defers all mail and logins.
     public static boolean restorePending(ClusterImage image) {
         return Field.RESTORE_PENDING.entry(image).isPresent();
+    }
+
+    /// Whether no mail may switch to another virtual server now: a backup is taking its snapshots, or a restore runs.
+    /// Both end with their job's lock.
+    public static boolean holdsMoves(ClusterImage image) {
+        return Field.RESTORER.entry(image).isPresent()
+                || (Field.SNAPSHOTS.entry(image).isPresent()
+                        && Field.SNAPSHOTS.text(image).equals(Field.WRITER.text(image)));
     }
 
     /// A first image for which [#restorePending] holds.
