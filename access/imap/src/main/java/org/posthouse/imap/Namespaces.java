@@ -52,7 +52,7 @@ public final class Namespaces {
     }
 
     /// What a user calls a mailbox, which need not be there.
-    static String name(String user, String owner, String name) {
+    public static String name(String user, String owner, String name) {
         if (owner.equals(user)) {
             return name;
         }

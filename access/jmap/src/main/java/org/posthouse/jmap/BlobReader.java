@@ -19,8 +19,8 @@ public final class BlobReader implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("[UMS][0-9a-zA-Z]{1,64}(_\\d{1,5}){0,5}");
 
     private final Uploads uploads;
-    private final JmapCaller caller;
-    private final MailAccount account;
+    private final JmapAccounts accounts;
+    private final String accountId;
     /// The messages that the last blob lies in, the outermost first: the next is often another part of them.
     private final List<MimeMessage> around = new ArrayList<>();
 
@@ -29,11 +29,11 @@ public final class BlobReader implements AutoCloseable {
     private MailStore.Body whole; // null unless one is open
 
     /// @param opened is told the size of each message or upload that is opened, and may refuse it
-    BlobReader(Uploads uploads, JmapCaller caller, MailAccount account, LongConsumer opened) {
+    BlobReader(Uploads uploads, JmapAccounts accounts, String accountId, LongConsumer opened) {
         this.opened = opened;
         this.uploads = uploads;
-        this.caller = caller;
-        this.account = account;
+        this.accounts = accounts;
+        this.accountId = accountId;
     }
 
     /// The email that a blob is, or is a part of.
@@ -49,18 +49,28 @@ public final class BlobReader implements AutoCloseable {
         int last = blobId.lastIndexOf('_');
         if (last < 0) {
             close();
-            Optional<MailStore.Body> found = blobId.startsWith("U")
-                    ? uploads.open(caller, blobId)
-                    : blobId.startsWith(ScriptBlobs.PREFIX)
-                            ? ScriptBlobs.open(account, blobId)
-                            : email(account, blobId)
-                                    .map(email -> account.store().bodies().open(email.bodyId()));
+            Optional<MailStore.Body> found = openWhole(blobId);
             whole = found.orElse(null);
             found.ifPresent(body -> opened.accept(body.length()));
             return found;
         }
         return message(blobId.substring(0, last))
                 .flatMap(message -> message.part(blobId.substring(last + 1)).map(part -> new PartBody(message, part)));
+    }
+
+    private Optional<MailStore.Body> openWhole(String blobId) throws IOException {
+        if (blobId.startsWith("U") && !accounts.isGuest()) {
+            return uploads.open(accounts.caller(), blobId);
+        }
+        String id = blobId.startsWith("U") ? Ids.account(accounts.caller().user()) : accountId;
+        Optional<MailAccount> local = accounts.local(id);
+        if (local.isEmpty()) {
+            return accounts.remote(id).flatMap(host -> accounts.forwarder().blob(host, id, blobId));
+        }
+        MailAccount account = local.get();
+        return blobId.startsWith(ScriptBlobs.PREFIX)
+                ? ScriptBlobs.open(account, blobId)
+                : email(account, blobId).map(email -> account.store().bodies().open(email.bodyId()));
     }
 
     /// The same, read as a message.

@@ -43,6 +43,13 @@ public final class Blobs {
             return body.stream(0, body.length());
         }
 
+        /// At most so many bytes from an offset on.
+        byte[] read(long offset, int bytesMax) {
+            byte[] bytes = new byte[Math.clamp(length() - offset, 0, bytesMax)];
+            int _ = body.read(offset, bytes, 0, bytes.length);
+            return bytes;
+        }
+
         @Override
         public void close() {
             reader.close();
@@ -86,8 +93,11 @@ public final class Blobs {
     }
 
     /// Empty if there is none that the user may read. The caller confirms.
-    public Optional<Download> download(JmapCaller caller, MailAccount account, String blobId) throws IOException {
-        BlobReader reader = new BlobReader(uploads, caller, account, _ -> {});
+    public Optional<Download> download(JmapAccounts accounts, String accountId, String blobId) throws IOException {
+        if (!accounts.exists(accountId)) {
+            return Optional.empty();
+        }
+        BlobReader reader = reader(accounts, accountId);
         Optional<Download> found = Optional.empty();
         try {
             found = reader.find(blobId).map(body -> new Download(reader, body));
@@ -100,7 +110,17 @@ public final class Blobs {
     }
 
     public BlobReader reader(Call call, MailAccount account) {
-        return new BlobReader(uploads, call.caller(), account, call::opened);
+        return reader(call, account.id());
+    }
+
+    /// Also of an account on another virtual server.
+    public BlobReader reader(Call call, String accountId) {
+        return new BlobReader(uploads, call.accounts(), accountId, call::opened);
+    }
+
+    /// The same outside a request. The caller confirms.
+    public BlobReader reader(JmapAccounts accounts, String accountId) {
+        return new BlobReader(uploads, accounts, accountId, _ -> {});
     }
 
     /// Removes the uploads that are too old. The owner calls it every few minutes.

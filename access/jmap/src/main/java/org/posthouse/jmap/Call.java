@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.posthouse.jmap.mime.MimeMessage;
 
@@ -14,9 +13,14 @@ import org.posthouse.jmap.mime.MimeMessage;
 public final class Call {
     private final Request request;
     private final int index;
+    private final String part;
     private final List<Map.Entry<String, ObjectNode>> further = new ArrayList<>();
 
-    Call(Request request, int index) {
+    private String journalUser;
+
+    Call(Request request, int index, String part) {
+        this.part = part;
+        this.journalUser = request.caller().user();
         this.request = request;
         this.index = index;
     }
@@ -40,6 +44,27 @@ public final class Call {
         return index;
     }
 
+    /// Tells an implicit call from the one that makes it; `""` for that one.
+    String part() {
+        return part;
+    }
+
+    /// In whose table the [Journal] keeps this call: the owner of the account that it changes, or else the caller.
+    String journalUser() {
+        return journalUser;
+    }
+
+    void journalUser(String user) {
+        journalUser = user;
+    }
+
+    /// Makes an implicit call, on whichever virtual server has its account. At most one of a call may write.
+    ///
+    /// @throws MethodException if it fails
+    public ObjectNode invoke(String method, ObjectNode arguments) {
+        return request.run(method, new Call(request, index, part + "/implicit"), () -> arguments);
+    }
+
     /// Whether the request is `using` a capability.
     public boolean uses(String capability) {
         return request.uses(capability);
@@ -47,13 +72,28 @@ public final class Call {
 
     /// The account that `accountId` names.
     public MailAccount account(Arguments arguments) {
-        String id = arguments.required("accountId");
-        return account(id).orElseThrow(() -> new MethodException("accountNotFound", "no account " + id));
+        return accounts()
+                .local(accountId(arguments))
+                .orElseThrow(() ->
+                        new MethodException("accountNotSupportedByMethod", "this method needs the user's own account"));
     }
 
-    /// One of the caller's accounts.
-    public Optional<MailAccount> account(String id) {
-        return request.account(id);
+    /// Its id, wherever it is served.
+    public String accountId(Arguments arguments) {
+        String id = arguments.required("accountId");
+        if (!accounts().exists(id)) {
+            throw new MethodException("accountNotFound", "no account " + id);
+        }
+        return id;
+    }
+
+    public JmapAccounts accounts() {
+        return request.accounts();
+    }
+
+    /// The caller's session object, without URLs.
+    public ObjectNode session() {
+        return request.jmap().session(caller());
     }
 
     /// What `#creationId` stands for (RFC 8620 section 5.3). Any other id, and one that nothing was created for,
@@ -96,9 +136,9 @@ public final class Call {
         request.open(bytes);
     }
 
-    /// What the caller may store; 0 for no limit.
-    long quotaBytes() {
-        return request.jmap().quotas().bytesMax(caller().user());
+    /// What a user may store; 0 for no limit.
+    long quotaBytes(String user) {
+        return request.jmap().quotas().bytesMax(user);
     }
 
     public Journal journal() {

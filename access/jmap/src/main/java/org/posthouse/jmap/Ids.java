@@ -33,6 +33,9 @@ public final class Ids {
     /// Of the public folders.
     static final String PUBLIC_ACCOUNT = "public";
 
+    /// Of the mailboxes under `Shared/`.
+    static final String SHARED_ACCOUNT = "shared";
+
     private static final HexFormat HEX = HexFormat.of();
 
     private Ids() {}

@@ -3,16 +3,14 @@ package org.posthouse.jmap;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
-import org.posthouse.folders.PublicFolders;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.methods.CoreEcho;
@@ -25,6 +23,8 @@ import org.posthouse.jmap.methods.MailboxGet;
 import org.posthouse.jmap.methods.MailboxQuery;
 import org.posthouse.jmap.methods.MailboxQueryChanges;
 import org.posthouse.jmap.methods.MailboxSet;
+import org.posthouse.jmap.methods.PrincipalGet;
+import org.posthouse.jmap.methods.PrincipalQuery;
 import org.posthouse.jmap.methods.QuotaChanges;
 import org.posthouse.jmap.methods.QuotaGet;
 import org.posthouse.jmap.methods.QuotaQuery;
@@ -33,7 +33,7 @@ import org.posthouse.jmap.methods.SearchSnippetGet;
 import org.posthouse.jmap.methods.ThreadChanges;
 import org.posthouse.jmap.methods.ThreadGet;
 import org.posthouse.mailstore.Epoch;
-import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MailStore;
 
 /// JMAP for the users of one virtual server. May be called by many threads.
 ///
@@ -53,6 +53,7 @@ public final class Jmap implements AutoCloseable {
 
     private final Extension extension;
     private final EmailIndexes indexes;
+    private final JmapCluster cluster;
     private final AccountQuota quotas;
     private final Journal journal = new Journal(InstantSource.system());
     private final ChangedFolders changedFolders = new ChangedFolders();
@@ -71,6 +72,11 @@ public final class Jmap implements AutoCloseable {
 
         default SizeLimits sizes() {
             return SizeLimits.DEFAULT;
+        }
+
+        /// Empty if nothing can be uploaded or downloaded.
+        default Optional<Blobs> offeredBlobs() {
+            return Optional.empty();
         }
 
         /// For the session's `capabilities`.
@@ -100,6 +106,16 @@ public final class Jmap implements AutoCloseable {
             Supplier<Optional<FullText>> texts,
             Extension extension,
             EmailIndexes indexes) {
+        this(quotaBytes, texts, extension, indexes, JmapCluster.STANDALONE);
+    }
+
+    public Jmap(
+            ToLongFunction<String> quotaBytes,
+            Supplier<Optional<FullText>> texts,
+            Extension extension,
+            EmailIndexes indexes,
+            JmapCluster cluster) {
+        this.cluster = cluster;
         this.extension = extension;
         this.indexes = indexes;
         this.quotas = new AccountQuota(quotaBytes);
@@ -121,6 +137,8 @@ public final class Jmap implements AutoCloseable {
         methods.put("Quota/changes", new QuotaChanges(quotas));
         methods.put("Quota/query", new QuotaQuery(quotas));
         methods.put("Quota/queryChanges", new QuotaQueryChanges(quotas));
+        methods.put("Principal/get", new PrincipalGet());
+        methods.put("Principal/query", new PrincipalQuery());
         methods.putAll(extension.methods());
     }
 
@@ -134,8 +152,9 @@ public final class Jmap implements AutoCloseable {
         return session;
     }
 
-    private ObjectNode session(JmapCaller caller) {
-        return SessionObject.of(caller.user(), capabilities.deepCopy(), accounts(caller), extension);
+    ObjectNode session(JmapCaller caller) {
+        return SessionObject.of(
+                caller.user(), capabilities.deepCopy(), accounts(caller).listed(), extension);
     }
 
     /// Carries out a request (RFC 8620 section 3.3).
@@ -143,12 +162,19 @@ public final class Jmap implements AutoCloseable {
     /// @param requestId the same for each repeat of this request
     /// @throws RequestException if it is none
     public ObjectNode request(JmapCaller caller, String requestId, byte[] body) {
-        Request request = new Request(this, caller, requestId, body);
+        Request request = new Request(accounts(caller), requestId, body);
         Epoch epoch = caller.store().enter();
         ObjectNode response =
                 request.answer().set("sessionState", session(caller).get("state"));
         caller.store().confirm(epoch);
         return response;
+    }
+
+    /// Answers what another virtual server has given to [JmapCluster#send].
+    ///
+    /// @param store this virtual server's
+    public byte[] serve(MailStore store, byte[] message) throws IOException {
+        return ForwardedService.serve(this, store, message);
     }
 
     /// For push. Calls back when the states may have changed, on the thread that applies the log: it has to return at
@@ -171,24 +197,26 @@ public final class Jmap implements AutoCloseable {
         return states;
     }
 
-    /// One of a user's accounts. Whoever reads it confirms.
+    /// One of a user's accounts, if it is served here. Whoever reads it confirms.
     public Optional<MailAccount> account(JmapCaller caller, String accountId) {
-        String user = caller.user();
-
-        EmailIndexes.Name name = new EmailIndexes.Name(this, user, accountId);
-        PublicFolders folders = new PublicFolders(caller.store());
-        if (accountId.equals(Ids.account(user))) {
-            return Optional.of(new MailAccount(indexes, name, user, folders.storeOf(user)));
-        }
-        return accountId.equals(Ids.PUBLIC_ACCOUNT) && folders.exist()
-                ? Optional.of(new MailAccount(indexes, name, Mailbox.PUBLIC, folders.storeOf(user)))
-                : Optional.empty();
+        return accounts(caller).local(accountId);
     }
 
-    private List<MailAccount> accounts(JmapCaller caller) {
-        return Stream.of(Ids.account(caller.user()), Ids.PUBLIC_ACCOUNT)
-                .flatMap(id -> account(caller, id).stream())
-                .toList();
+    /// For one request.
+    public JmapAccounts accounts(JmapCaller caller) {
+        return new JmapAccounts(this, caller, Optional.empty());
+    }
+
+    JmapCluster cluster() {
+        return cluster;
+    }
+
+    EmailIndexes indexes() {
+        return indexes;
+    }
+
+    Optional<Blobs> blobs() {
+        return extension.offeredBlobs();
     }
 
     Optional<JmapMethod> method(String name) {

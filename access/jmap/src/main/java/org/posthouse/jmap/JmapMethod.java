@@ -15,9 +15,20 @@ public interface JmapMethod {
             case "VacationResponse" -> Writing.VACATION;
             case "SieveScript" -> JmapSieve.CAPABILITY;
             case "Quota" -> Jmap.QUOTA;
+            case "Principal" -> Principals.CAPABILITY;
             case "Blob" -> name.equals("Blob/copy") ? Jmap.CORE : Writing.BLOB;
             default -> throw new IllegalArgumentException("no capability is declared for " + name);
         };
+    }
+
+    /// Whether the method runs where its account is served. The others run on the caller's own virtual server.
+    static boolean followsAccount(String name) {
+        return capability(name).equals(Jmap.MAIL) || name.equals("Blob/get") || name.equals("Blob/lookup");
+    }
+
+    /// Whether a method that follows its account may change something.
+    static boolean writes(String name) {
+        return name.endsWith("/set") || name.endsWith("/import") || name.endsWith("/copy");
     }
 
     /// Carries it out. The engine notes the ids under `created` in the answer for later calls.

@@ -31,6 +31,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.Records;
+import org.shredzone.acme4j.toolbox.JSON;
 
 /// Makes each call that changes something happen once, however often its request is repeated, and on whichever owner.
 ///
@@ -125,7 +126,7 @@ public final class Journal {
     /// @param type a record that Jackson can write and read
     public <P> ObjectNode once(Call call, String part, Class<P> type, Decision<P> decision, Work<P> work)
             throws IOException {
-        Lock turn = turns.computeIfAbsent(call.caller().user(), _ -> new ReentrantLock(true));
+        Lock turn = turns.computeIfAbsent(call.journalUser(), _ -> new ReentrantLock(true));
         try {
             if (!turn.tryLock(TURN_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
                 // What it waits for may be its own first attempt.
@@ -156,8 +157,8 @@ public final class Journal {
             this.call = call;
             this.store = call.caller().store();
             this.epoch = store.enter();
-            this.records = CALLS.in(store, call.caller().user());
-            this.key = call.requestId() + "/" + call.index() + part;
+            this.records = CALLS.in(store, call.journalUser());
+            this.key = call.requestId() + "/" + call.index() + call.part() + part;
         }
 
         <P> ObjectNode run(Class<P> type, Decision<P> decision, Work<P> work) throws IOException {
@@ -211,7 +212,7 @@ public final class Journal {
                 throw begun ? new StoreException(Kind.UNKNOWN, e.getMessage(), e) : e;
             }
             if (!steps.memos().isEmpty()) {
-                watchers.getOrDefault(call.caller().user(), List.of()).forEach(Runnable::run);
+                watchers.getOrDefault(call.journalUser(), List.of()).forEach(Runnable::run);
             }
             return answer;
         }
@@ -221,7 +222,7 @@ public final class Journal {
             if (text.length() > CALL_CHARS_MAX && !begun) {
                 throw new MethodException("requestTooLarge", "this call changes too much at once");
             }
-            var _ = store.mailbox(call.caller().user(), "INBOX"); // memos go only with a user whom the store knows
+            var _ = store.mailbox(call.journalUser(), "INBOX"); // memos go only with a user whom the store knows
             SortedMap<String, String> changes = outdated(text.length());
             changes.putAll(besides);
             changes.putAll(CALLS.putting(key, text));
@@ -239,7 +240,7 @@ public final class Journal {
             SortedMap<String, String> removed = new TreeMap<>();
             int calls = 1;
             long chars = newChars;
-            for (var each : ORDER.in(store, call.caller().user())
+            for (var each : ORDER.in(store, call.journalUser())
                     .read("", "", 2 * CALLS_MAX)
                     .reversed()
                     .entrySet()) {

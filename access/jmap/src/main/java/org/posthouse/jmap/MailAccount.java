@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.posthouse.jmap.index.AccountIndex;
 import org.posthouse.jmap.index.DiskAccount;
 import org.posthouse.jmap.index.DiskIndex;
@@ -18,7 +19,9 @@ import org.posthouse.jmap.index.IndexedEmail;
 import org.posthouse.jmap.index.ModSeqs;
 import org.posthouse.jmap.mime.MessageSurvey;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.index.MessageRow;
 
 /// An account as one user sees it during one request, on one thread. It looks at the store when it is first asked,
@@ -26,22 +29,23 @@ import org.posthouse.mailstore.index.MessageRow;
 public final class MailAccount {
     public static final Duration INDEX_WAIT_MAX = Duration.ofSeconds(60);
 
-    private final EmailIndexes indexes;
-    private final EmailIndexes.Name name;
+    private final JmapAccounts accounts;
+    private final String id;
     private final String owner;
     private final MailStore store;
 
     private final DiskAccount disk;
     private MailboxTree tree; // null until it is read
     private EmailIndex index; // null until it has caught up
+    private EmailIndexes.Name indexName;
 
     public interface Reading<I extends AccountIndex, T> {
         T from(I index) throws IOException;
     }
 
-    MailAccount(EmailIndexes indexes, EmailIndexes.Name name, String owner, MailStore store) {
-        this.indexes = indexes;
-        this.name = name;
+    MailAccount(JmapAccounts accounts, String id, String owner, MailStore store) {
+        this.accounts = accounts;
+        this.id = id;
         this.owner = owner;
         this.store = store;
         this.disk = new DiskAccount(this);
@@ -49,12 +53,12 @@ public final class MailAccount {
 
     /// Its JMAP id.
     public String id() {
-        return name.accountId();
+        return id;
     }
 
     /// Who looks at it.
     public String user() {
-        return name.user();
+        return accounts.caller().user();
     }
 
     /// Whose mailboxes it has, as the store names them.
@@ -65,6 +69,49 @@ public final class MailAccount {
     /// Whether it is the user's own.
     public boolean personal() {
         return owner.equals(user());
+    }
+
+    /// Whether it has the public folders or those under `Shared/`, which belong to no user.
+    public boolean communal() {
+        return Mailbox.communal(owner);
+    }
+
+    public boolean isPublic() {
+        return owner.equals(Mailbox.PUBLIC);
+    }
+
+    /// The user in whose table its [Journal] and [IdCollisions] are kept. That user is on this virtual server.
+    String recordsUser() {
+        return communal() ? user() : owner;
+    }
+
+    public boolean mayCreateTopLevel() {
+        return personal() || (owner.equals(Mailbox.SHARED) && accounts.cluster().administersShared(user()));
+    }
+
+    /// Whether the user has no right to change anything. Does not read the account.
+    boolean readOnly() {
+        int reading = Rights.LOOKUP | Rights.READ | Rights.POST;
+        return !isPublic()
+                && !mayCreateTopLevel()
+                && accounts.grantedBy(owner).stream()
+                        .noneMatch(mailbox -> accounts.rights(mailbox).hasAny(~reading));
+    }
+
+    /// Changes the user's subscription to one of its mailboxes.
+    ///
+    /// @param name in the store
+    public void subscribe(String name, boolean subscribed) {
+        accounts.subscribe(accounts.prefix(owner) + name, subscribed);
+    }
+
+    /// Whether IMAP shows the user public folders under this name.
+    public boolean isPublicPrefix(String name) {
+        return personal() && accounts.prefix(Mailbox.PUBLIC).equals(name + "/") && accounts.exists(Ids.PUBLIC_ACCOUNT);
+    }
+
+    JmapAccounts accounts() {
+        return accounts;
     }
 
     /// The store through which its mailboxes are read and changed.
@@ -137,7 +184,7 @@ public final class MailAccount {
 
     public MailboxTree tree() {
         if (tree == null) {
-            tree = MailboxTree.read(store, owner, user());
+            tree = MailboxTree.read(this);
         }
         return tree;
     }
@@ -168,22 +215,38 @@ public final class MailAccount {
     /// Reads the index in memory, under its lock.
     private <T> T readInMemory(Reading<AccountIndex, T> reading) throws IOException {
         disk.invalidate();
-        EmailIndex used = index == null ? indexes.get(name, store.enter().generation()) : index;
+        EmailIndexes indexes = accounts.jmap().indexes();
+        if (index == null) {
+            indexName = new EmailIndexes.Name(accounts.jmap(), readsAllOfOwner() ? owner : user(), id);
+        }
+        EmailIndex used = index == null
+                ? indexes.get(indexName, recordsUser(), store.enter().generation())
+                : index;
         acquire(used.lock);
         try {
-            if (index == null) {
+            if (index == null || !user().equals(used.reader)) {
+                used.reader = null;
                 used.collisions().load(store, used.generation);
                 disk.stoppedAt().ifPresent(used.collisions()::comparedElsewhere);
                 used.follow(store, () -> {
-                    indexes.reserve(name, used, readTree());
+                    indexes.reserve(indexName, used, readTree());
                     return tree();
                 });
+                used.reader = user();
                 index = used;
             }
             return reading.from(used);
         } finally {
             used.lock.unlock();
         }
+    }
+
+    /// Such readers, as the members of a team are, share one index in memory.
+    private boolean readsAllOfOwner() {
+        return !personal()
+                && !communal()
+                && store.mailboxes(owner).stream()
+                        .allMatch(mailbox -> accounts.rights(mailbox).has(Rights.LOOKUP | Rights.READ));
     }
 
     private static void acquire(ReentrantLock lock) {
@@ -200,6 +263,20 @@ public final class MailAccount {
     /// What happened between two states that a client names.
     public EmailHistory history(AccountIndex known, String from, String to) throws IOException {
         ModSeqs now = known.modSeqs().used();
-        return new EmailHistory(store, known, now.earlier(from), now.earlier(to));
+        return history(known, now.earlier(from), now.earlier(to));
+    }
+
+    /// The same for states that are parsed. An owner's index also knows mailboxes that are not shared with the user,
+    /// and a client can write any mailbox into a state.
+    public EmailHistory history(AccountIndex known, ModSeqs from, ModSeqs to) throws IOException {
+        if (!personal() && !communal()) {
+            ModSeqs now = known.modSeqs();
+            if (Stream.of(from, to)
+                    .flatMap(state -> state.used().mailboxes().keySet().stream())
+                    .anyMatch(key -> now.of(key) == 0)) {
+                throw MethodException.cannotCalculateChanges("a mailbox was deleted or is no longer shared");
+            }
+        }
+        return new EmailHistory(store, known, from, to);
     }
 }

@@ -102,13 +102,13 @@ public final class MailboxAssignment {
     }
 
     private List<PublicFolders.Quota> quotas(PublicFolders folders, JmapMailbox mailbox) {
-        if (!account.personal()) {
+        if (account.isPublic()) {
             return folders.quotas(mailbox.mailbox().name());
         }
-        long max = call.quotaBytes();
+        long max = account.communal() ? 0 : call.quotaBytes(account.owner());
         return max == 0
                 ? List.of()
                 : List.of(new PublicFolders.Quota(
-                        "", account.store().users().usage(account.user()).bytes(), max));
+                        "", account.store().users().usage(account.owner()).bytes(), max));
     }
 }

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.posthouse.folders.PublicFolders;
 import org.posthouse.jmap.index.ModSeqs;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
@@ -33,12 +33,13 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
     /// Added to the number of a mailbox if a restored one has brought that along. No store counts so far.
     private static final long DISPLACED = 1L << 40;
 
-    /// @param owner the user, or [Mailbox#PUBLIC]
-    static MailboxTree read(MailStore store, String owner, String user) {
-        boolean own = owner.equals(user);
-        PublicFolders folders = new PublicFolders(store);
-        String prefix = own ? "" : folders.prefix(user);
-        Set<String> subscribed = new HashSet<>(store.users().subscriptions(user));
+    static MailboxTree read(MailAccount account) {
+        MailStore store = account.store();
+        String owner = account.owner();
+        String user = account.user();
+        boolean own = account.personal();
+        String prefix = account.accounts().prefix(owner);
+        Set<String> subscribed = account.accounts().subscriptions();
         long generation = store.enter().generation();
         List<Mailbox> listed = store.mailboxes(owner);
         Map<String, JmapMailbox> byName = new HashMap<>();
@@ -46,7 +47,7 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
         Set<String> roles = new HashSet<>();
         for (Mailbox mailbox :
                 listed.stream().sorted(Comparator.comparingLong(Mailbox::id)).toList()) {
-            Rights granted = own ? mailbox.acl().of(user, user) : folders.rights(mailbox, user);
+            Rights granted = account.accounts().rights(mailbox);
             if (!granted.has(Rights.LOOKUP)) {
                 continue;
             }
@@ -58,7 +59,7 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
                 if (!numbers.add(number)) { // the older mailbox keeps it
                     number = numbers.add(mailbox.id()) ? mailbox.id() : mailbox.id() + DISPLACED;
                 }
-                String role = own ? role(mailbox) : "";
+                String role = account.communal() ? "" : role(mailbox);
                 byName.put(
                         mailbox.name(),
                         new JmapMailbox(
@@ -166,6 +167,11 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
             all.append(List.of(each.id(), each.parentId(), each.name(), each.role(), each.sortOrder()))
                     .append(each.rights().bits())
                     .append(each.subscribed())
+                    .append(
+                            each.rights().has(Rights.ADMINISTER)
+                                            && !each.mailbox().acl().equals(Acl.NONE)
+                                    ? each.mailbox().acl().entries()
+                                    : "")
                     .append('\n');
         }
         return modSeqs.state() + "." + Ids.digest(all.toString());

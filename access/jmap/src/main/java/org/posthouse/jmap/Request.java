@@ -11,19 +11,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.posthouse.mailstore.StoreException;
+import org.shredzone.acme4j.toolbox.JSON;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,28 +45,25 @@ final class Request {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    private final Jmap jmap;
-    private final JmapCaller caller;
+    private final JmapAccounts accounts;
     private final UUID id;
-    private final JsonNode json;
+    private final JsonNode json; // missing for a forwarded call
     private final Set<String> using = new HashSet<>();
     private final Map<String, String> createdIds = new LinkedHashMap<>();
-    private final Map<String, Optional<MailAccount>> accounts = new HashMap<>();
     private final ArrayNode responses = Jmap.array();
     private long spentBytes;
     private long openedBytes;
 
     /// @throws RequestException if it is none
-    Request(Jmap jmap, JmapCaller caller, String requestId, byte[] body) {
-        this.jmap = jmap;
-        this.caller = caller;
+    Request(JmapAccounts accounts, String requestId, byte[] body) {
+        this.accounts = accounts;
         this.json = parse(body);
-        ByteBuffer hash = Ids.hash((caller.user() + "\0" + requestId + "\0").getBytes(UTF_8), body);
+        ByteBuffer hash = Ids.hash((caller().user() + "\0" + requestId + "\0").getBytes(UTF_8), body);
         this.id = new UUID(hash.getLong(), hash.getLong());
         require(json.path("using").isArray() && json.path("methodCalls").isArray(), "using and methodCalls are arrays");
         for (JsonNode capability : json.get("using")) {
             require(capability.isTextual(), "using has strings");
-            if (!jmap.offers(capability.textValue())) {
+            if (!jmap().offers(capability.textValue())) {
                 throw new RequestException("unknownCapability", "this server does not offer " + capability);
             }
             using.add(capability.textValue());
@@ -84,6 +84,23 @@ final class Request {
             require(created.getValue().isTextual(), "createdIds has ids");
             createdIds.put(created.getKey(), created.getValue().textValue());
         }
+    }
+
+    private Request(JmapAccounts accounts, PeerMessage.Invoke call) {
+        this.accounts = accounts;
+        this.id = call.requestId();
+        this.json = MissingNode.getInstance();
+        this.openedBytes = call.openedBytes();
+        using.addAll(call.using());
+        createdIds.putAll(call.createdIds());
+    }
+
+    /// Carries out one call of a request that another virtual server has received.
+    static ObjectNode answer(JmapAccounts accounts, PeerMessage.Invoke forwarded) {
+        Request request = new Request(accounts, forwarded);
+        Call call = new Call(request, forwarded.index(), forwarded.part());
+        request.answer(forwarded.method(), call, forwarded::arguments, NullNode.getInstance());
+        return Jmap.object().put("openedBytes", request.openedBytes).set("responses", request.responses);
     }
 
     private static JsonNode parse(byte[] body) {
@@ -116,15 +133,10 @@ final class Request {
     ObjectNode answer() {
         int index = 0;
         for (JsonNode invocation : json.get("methodCalls")) {
-            String name = invocation.get(0).textValue();
-            JsonNode callId = invocation.get(2);
-            Call call = new Call(this, index++);
-            try {
-                respond(name, run(name, call, (ObjectNode) invocation.get(1)), callId);
-                call.further().forEach(also -> respond(also.getKey(), also.getValue(), callId));
-            } catch (MethodException e) {
-                respond("error", e.json(), callId);
-            }
+            Call call = new Call(this, index++, "");
+            Supplier<ObjectNode> arguments =
+                    () -> ResultReferences.resolve((ObjectNode) invocation.get(1), responses, call);
+            answer(invocation.get(0).textValue(), call, arguments, invocation.get(2));
         }
         ObjectNode response = Jmap.object().set("methodResponses", responses);
         if (json.hasNonNull("createdIds")) {
@@ -133,14 +145,35 @@ final class Request {
         return response;
     }
 
-    private ObjectNode run(String name, Call call, ObjectNode given) {
-        JmapMethod method =
-                jmap.method(name).orElseThrow(() -> new MethodException("unknownMethod", "there is no method " + name));
+    private void answer(String name, Call call, Supplier<ObjectNode> arguments, JsonNode callId) {
+        try {
+            respond(name, run(name, call, arguments), callId);
+            call.further().forEach(also -> respond(also.getKey(), also.getValue(), callId));
+        } catch (MethodException e) {
+            respond("error", e.json(), callId);
+        }
+    }
+
+    /// Runs a method here, or where its account is served.
+    ///
+    /// @throws MethodException if it fails
+    ObjectNode run(String name, Call call, Supplier<ObjectNode> given) {
+        JmapMethod method = jmap().method(name)
+                .orElseThrow(() -> new MethodException("unknownMethod", "there is no method " + name));
         if (!using.contains(JmapMethod.capability(name))) {
             throw new MethodException("unknownMethod", name + " needs " + JmapMethod.capability(name) + " in using");
         }
         try {
-            return method.call(call, new Arguments(ResultReferences.resolve(given, responses, call)));
+            ObjectNode arguments = given.get();
+            if (JmapMethod.followsAccount(name)) {
+                String accountId = arguments.path("accountId").asText();
+                Optional<String> host = accounts.remote(accountId);
+                if (host.isPresent()) {
+                    return forward(host.get(), name, call, arguments);
+                }
+                accounts.local(accountId).map(MailAccount::recordsUser).ifPresent(call::journalUser);
+            }
+            return method.call(call, new Arguments(arguments));
         } catch (MethodException e) {
             throw e;
         } catch (StoreException e) {
@@ -148,9 +181,29 @@ final class Request {
             throw refusal(e);
         } catch (IOException | RuntimeException e) {
             changed();
-            LOG.error("{} of {} has failed", name, caller.user(), e);
+            LOG.error("{} of {} has failed", name, caller().user(), e);
             throw new MethodException("serverFail", "internal error; see the server log");
         }
+    }
+
+    private ObjectNode forward(String host, String name, Call call, ObjectNode arguments) {
+        JsonNode answer = accounts.forwarder()
+                .invoke(
+                        host,
+                        new PeerMessage.Invoke(
+                                id, call.index(), call.part(), using, createdIds, openedBytes, name, arguments));
+        openedBytes = answer.get("openedBytes").longValue();
+        JsonNode all = answer.get("responses");
+        ObjectNode result = (ObjectNode) all.get(0).get(1);
+        if (all.get(0).get(0).textValue().equals("error")) {
+            throw new MethodException(
+                    result.get("type").textValue(), result.get("description").textValue());
+        }
+        all.valueStream().skip(1).forEach(also -> call.respondAlso(also.get(0).textValue(), (ObjectNode) also.get(1)));
+        if (!JmapMethod.writes(name)) { // a change that was made must be answered
+            spend(result);
+        }
+        return result;
     }
 
     private static RuntimeException refusal(StoreException e) {
@@ -196,20 +249,20 @@ final class Request {
         }
     }
 
-    Optional<MailAccount> account(String accountId) {
-        return accounts.computeIfAbsent(accountId, _ -> jmap.account(caller, accountId));
+    JmapAccounts accounts() {
+        return accounts;
     }
 
     void changed() {
-        accounts.values().forEach(account -> account.ifPresent(MailAccount::changed));
+        accounts.changed();
     }
 
     Jmap jmap() {
-        return jmap;
+        return accounts.jmap();
     }
 
     JmapCaller caller() {
-        return caller;
+        return accounts.caller();
     }
 
     UUID id() {

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import org.posthouse.jmap.index.EmailOrder;
 import org.posthouse.jmap.methods.StandardQuery;
 import org.posthouse.mail.MailboxNames;
+import org.posthouse.mailstore.Mailbox;
 
 /// The session object (RFC 8620 section 2).
 final class SessionObject {
@@ -25,6 +26,8 @@ final class SessionObject {
                 .add(StandardQuery.COLLATION);
         capabilities.putObject(Jmap.MAIL);
         capabilities.putObject(Jmap.QUOTA);
+        capabilities.putObject(Principals.CAPABILITY);
+        capabilities.putObject(Principals.MAIL_SHARE);
         return capabilities;
     }
 
@@ -37,18 +40,33 @@ final class SessionObject {
         ObjectNode primary = session.putObject("primaryAccounts");
         for (MailAccount account : accounts) {
             ObjectNode offered = listed.putObject(account.id())
-                    .put("name", account.personal() ? user : "Public folders")
+                    .put("name", name(account))
                     .put("isPersonal", account.personal())
-                    .put("isReadOnly", false)
+                    .put("isReadOnly", account.readOnly())
                     .putObject("accountCapabilities");
             offered.set(Jmap.MAIL, mail(account, sizes));
+            offered.putObject(Principals.MAIL_SHARE);
             offered.setAll(new TreeMap<>(extension.accountCapabilities(account)));
             if (account.personal()) {
                 offered.putObject(Jmap.QUOTA);
+                offered.putObject(Principals.CAPABILITY).put("currentUserPrincipalId", Principals.id(user));
                 offered.properties().forEach(each -> primary.put(each.getKey(), account.id()));
+            }
+            if (!account.communal()) {
+                offered.putObject(Principals.OWNER)
+                        .put("accountIdForPrincipal", Ids.account(user))
+                        .put("principalId", Principals.id(account.owner()));
             }
         }
         return session.put("state", Ids.digest(session.toString()));
+    }
+
+    private static String name(MailAccount account) {
+        return switch (account.owner()) {
+            case Mailbox.PUBLIC -> "Public folders";
+            case Mailbox.SHARED -> "Shared folders";
+            default -> account.owner();
+        };
     }
 
     /// RFC 8621 section 1.3.1.
@@ -58,7 +76,7 @@ final class SessionObject {
                 .put("maxMailboxDepth", MailboxNames.LEVELS_MAX)
                 .put("maxSizeMailboxName", JmapLimits.MAILBOX_NAME_BYTES_MAX)
                 .put("maxSizeAttachmentsPerEmail", sizes.attachmentsBytesMax())
-                .put("mayCreateTopLevelMailbox", account.personal());
+                .put("mayCreateTopLevelMailbox", account.mayCreateTopLevel());
         EmailOrder.PROPERTIES.forEach(mail.putArray("emailQuerySortOptions")::add);
         return mail;
     }

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.posthouse.folders.PublicFolders;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
@@ -24,6 +24,7 @@ public final class StateWatch implements MailStore.Watch {
     private final Jmap jmap;
     private final JmapCaller caller;
     private final ChangedFolders changedFolders;
+    private final SharedStates shared;
     private final List<MailStore.Watch> watches = new ArrayList<>();
     private final AtomicBoolean ownChanged = new AtomicBoolean(true);
     private Map<String, String> ownStates;
@@ -33,7 +34,7 @@ public final class StateWatch implements MailStore.Watch {
     /// Soft, since there is one for each stream, however many folders there are.
     private SoftReference<Folders> folders = new SoftReference<>(null);
 
-    private record Subscriptions(String prefix, List<String> names) {}
+    private record Subscriptions(String prefix, Set<String> names) {}
 
     /// The public folders, and what they were read from.
     private record Folders(
@@ -47,6 +48,7 @@ public final class StateWatch implements MailStore.Watch {
         this.jmap = jmap;
         this.caller = caller;
         this.changedFolders = changedFolders;
+        this.shared = new SharedStates(jmap, caller, changed);
         Runnable own = () -> {
             ownChanged.set(true);
             changed.run();
@@ -68,14 +70,23 @@ public final class StateWatch implements MailStore.Watch {
         String ownId = Ids.account(caller.user());
         if (ownChanged.getAndSet(false)) {
             ownStates = jmap.states(jmap.account(caller, ownId).orElseThrow());
-            subscriptions = new Subscriptions(
-                    new PublicFolders(store).prefix(caller.user()),
-                    store.users().subscriptions(caller.user()));
+            JmapAccounts accounts = jmap.accounts(caller);
+            Subscriptions now = new Subscriptions(accounts.prefix(Mailbox.PUBLIC), accounts.subscriptions());
+            if (!now.equals(subscriptions)) {
+                shared.refresh();
+            }
+            subscriptions = now;
         }
         Map<String, Map<String, String>> all = new LinkedHashMap<>(Map.of(ownId, ownStates));
         jmap.account(caller, Ids.PUBLIC_ACCOUNT).ifPresent(account -> all.put(account.id(), publicStates(account)));
+        all.putAll(shared.states());
         store.confirm(epoch);
         return all;
+    }
+
+    /// To be called every second: it notices within a few that an account has been shared or taken back.
+    public void review() {
+        shared.reviewIfDue();
     }
 
     private Map<String, String> publicStates(MailAccount account) {
@@ -103,5 +114,6 @@ public final class StateWatch implements MailStore.Watch {
     @Override
     public void close() {
         watches.forEach(MailStore.Watch::close);
+        shared.close();
     }
 }

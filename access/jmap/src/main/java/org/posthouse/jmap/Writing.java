@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.Vacation;
@@ -62,6 +63,11 @@ public final class Writing implements Jmap.Extension {
     }
 
     @Override
+    public Optional<Blobs> offeredBlobs() {
+        return Optional.of(blobs);
+    }
+
+    @Override
     public SizeLimits sizes() {
         return blobs.sizes();
     }
@@ -77,7 +83,7 @@ public final class Writing implements Jmap.Extension {
                 Map.entry("Blob/copy", new BlobCopy(blobs)),
                 Map.entry("Email/set", emails),
                 Map.entry("Email/import", new EmailImport(blobs, clock)),
-                Map.entry("Email/copy", new EmailCopy(blobs, emails, clock)),
+                Map.entry("Email/copy", new EmailCopy(blobs, clock)),
                 Map.entry("Email/parse", new EmailParse(blobs)),
                 Map.entry("Identity/get", new IdentityGet(sending)),
                 Map.entry("Identity/changes", new IdentityChanges(sending)),

@@ -60,7 +60,8 @@ public abstract class WritingFixture {
     }
 
     public Optional<byte[]> download(JmapFixture.User user, String blobId) throws IOException {
-        Optional<Blobs.Download> found = writing.blobs().download(user.caller(), user.account(), blobId);
+        Optional<Blobs.Download> found =
+                writing.blobs().download(user.jmap().accounts(user.caller()), user.accountId(), blobId);
         if (found.isEmpty()) {
             return Optional.empty();
         }

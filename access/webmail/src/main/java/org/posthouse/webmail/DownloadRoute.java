@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.posthouse.admin.Problem;
 import org.posthouse.jmap.Blobs;
-import org.posthouse.jmap.MailAccount;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.StoreException;
 
@@ -39,9 +38,8 @@ final class DownloadRoute implements MailRoutes {
     private static void serve(MailVisit visit) throws IOException {
         Epoch epoch = visit.store().enter();
         String blobId = visit.parameter("blobId");
-        Optional<MailAccount> account = visit.jmap().account(visit.caller(), visit.parameter("accountId"));
         Optional<Blobs.Download> found =
-                account.isEmpty() ? Optional.empty() : visit.blobs().download(visit.caller(), account.get(), blobId);
+                visit.blobs().download(visit.jmap().accounts(visit.caller()), visit.parameter("accountId"), blobId);
         if (found.isEmpty()) {
             visit.store().confirm(epoch);
             throw new Problem(404, "there is no such blob");

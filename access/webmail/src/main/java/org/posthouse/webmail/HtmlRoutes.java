@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.posthouse.admin.Problem;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.BlobReader;
+import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.mime.BodyPart;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.wire.Computing;
@@ -34,7 +34,7 @@ public record HtmlRoutes(SigningKey key, ImageFetcher fetcher) implements MailRo
     private void html(MailVisit visit) throws IOException {
         Optional<UnaryOperator<String>> proxy = proxy(visit);
         var epoch = visit.store().enter();
-        Optional<String> document = Computing.MAIL.run(CLEANED_WITHIN, () -> document(visit, proxy));
+        Optional<String> document = document(visit, proxy);
         visit.store().confirm(epoch);
         String found = document.orElseThrow(() -> new Problem(404, "there is no such message"));
         visit.response()
@@ -54,22 +54,25 @@ public record HtmlRoutes(SigningKey key, ImageFetcher fetcher) implements MailRo
 
     private static Optional<String> document(MailVisit visit, Optional<UnaryOperator<String>> proxy)
             throws IOException {
-        Optional<MailAccount> account = visit.jmap().account(visit.caller(), visit.parameter("accountId"));
-        Optional<Email> email =
-                account.isEmpty() ? Optional.empty() : account.get().email(visit.parameter("emailId"));
-        if (email.isEmpty()) {
-            return Optional.empty();
-        }
-        try (MimeMessage message = account.get().open(email.get())) {
-            return Optional.of(EmailHtml.of(message, part -> download(account.get(), email.get(), part), proxy)
-                    .document(visit.query("theme").equals(Optional.of("dark"))));
+        String accountId = visit.parameter("accountId");
+        String blobId = Ids.blob(visit.parameter("emailId"));
+        boolean dark = visit.query("theme").equals(Optional.of("dark"));
+        // Opening may wait for another virtual server, so it must not hold one of the few computing threads.
+        try (BlobReader reader = visit.blobs().reader(visit.jmap().accounts(visit.caller()), accountId)) {
+            Optional<MimeMessage> message = blobId.contains("_") ? Optional.empty() : reader.message(blobId);
+            if (message.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(Computing.MAIL.run(
+                    CLEANED_WITHIN, () -> EmailHtml.of(message.get(), part -> download(accountId, blobId, part), proxy)
+                            .document(dark)));
         }
     }
 
     /// Senders mislabel images, and a browser shows any raster image under the type of another, but never SVG.
-    private static String download(MailAccount account, Email email, BodyPart part) {
+    private static String download(String accountId, String blobId, BodyPart part) {
         String type = part.type().matches("image/(jpeg|gif|webp)") ? part.type() : "image/png";
-        return "/jmap/download/" + account.id() + "/" + email.blobId(part) + "/image?inline=1&type=" + type;
+        return "/jmap/download/" + accountId + "/" + Ids.blob(blobId, part.partId()) + "/image?inline=1&type=" + type;
     }
 
     private void image(MailVisit visit) throws IOException {

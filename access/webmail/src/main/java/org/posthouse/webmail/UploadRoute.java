@@ -26,7 +26,7 @@ final class UploadRoute implements MailRoutes {
             throw RequestException.limit("maxSizeUpload", "more than " + bytesMax + " bytes");
         }
         Epoch epoch = visit.store().enter();
-        if (visit.jmap().account(visit.caller(), accountId).isEmpty()) {
+        if (!visit.jmap().accounts(visit.caller()).exists(accountId)) {
             visit.store().confirm(epoch);
             throw new Problem(404, "there is no such account");
         }

@@ -11,7 +11,7 @@ import org.posthouse.mailstore.derived.AccountIndexer.Step;
 import org.posthouse.mailstore.derived.AccountRows;
 import org.posthouse.wire.Computing;
 
-/// One request's access to a personal account's index on disk. It first indexes what housekeeping has not yet.
+/// One request's access to a user's index on disk. It first indexes what housekeeping has not yet.
 public final class DiskAccount {
     /// How often the mailboxes may change between listing and indexing them.
     private static final int ATTEMPTS_MAX = 4;
@@ -39,7 +39,7 @@ public final class DiskAccount {
 
     /// Empty if the index in memory has to answer.
     public <T> Optional<T> read(MailAccount.Reading<AccountIndex, T> reading) throws IOException {
-        if (unusable || !account.personal() || !store.accountRows().available()) {
+        if (unusable || account.communal() || !store.accountRows().available()) {
             return Optional.empty();
         }
         try {
@@ -65,15 +65,15 @@ public final class DiskAccount {
             throws IOException {
         return store.accountRows()
                 .read(
-                        account.user(),
+                        account.owner(),
                         snapshot -> isCurrent(snapshot, tree)
-                                ? Optional.of(reading.from(new DiskIndex(snapshot, catalog)))
+                                ? Optional.of(reading.from(new DiskIndex(store, snapshot, catalog)))
                                 : Optional.empty());
     }
 
     private boolean isCurrent(AccountRows.Snapshot snapshot, MailboxTree tree) {
         if (!current || !catalog.header().equals(DiskRows.Header.decode(snapshot.header()))) {
-            catalog = Catalog.read(snapshot, tree, IdCollisions.recorded(store, account.user()))
+            catalog = Catalog.read(snapshot, tree, IdCollisions.recorded(store, account.owner()), account.personal())
                     .orElse(null);
             current = catalog != null && catalog.current();
         }
@@ -84,7 +84,7 @@ public final class DiskAccount {
     private boolean catchUp() throws IOException {
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < MailAccount.INDEX_WAIT_MAX.toNanos()) {
-            Step step = DiskUpdate.step(store, account.user(), DiskUpdate.MESSAGES_MAX);
+            Step step = DiskUpdate.step(store, account.owner(), DiskUpdate.MESSAGES_MAX);
             if (step != Step.MORE) {
                 return step == Step.DONE;
             }

@@ -3,9 +3,12 @@ package org.posthouse.jmap.index;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -15,16 +18,20 @@ import org.posthouse.jmap.index.DiskRows.EmailRow;
 import org.posthouse.jmap.index.DiskRows.Header;
 import org.posthouse.jmap.index.IndexedEmail.Row;
 import org.posthouse.jmap.index.IndexedMailbox.Gone;
+import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.derived.AccountRows;
+import org.posthouse.mailstore.views.MailboxView;
 
-/// A snapshot of a personal account's index on disk ([DiskKeys]), for one method. Reads only the rows that are asked
-/// for.
+/// A snapshot of a user's index on disk ([DiskKeys]), for one method. Reads only the rows that are asked for, and
+/// leaves out the messages in mailboxes that are not shared with the reader.
 public final class DiskIndex implements AccountIndex {
     /// These bound the memory of a method to about 15 MB.
     static final int EMAILS_MAX = 10_000;
 
     private static final int SCANNED_MAX = 100_000;
 
+    private final MailStore store;
     private final AccountRows.Snapshot snapshot;
     private final Catalog catalog;
     private final Map<Long, IndexedEmail> emails = new HashMap<>();
@@ -42,14 +49,17 @@ public final class DiskIndex implements AccountIndex {
     /// The mailboxes of a complete index. The methods of a request share it while the header stays the same.
     ///
     /// @param stored by id in the store, as is `readable`
+    /// @param partial whether another user reads it, who may not read all of it
     record Catalog(
             Header header,
             MailboxTree tree,
             IdCollisions collisions,
             Map<Long, DiskMailbox> stored,
-            Map<Long, IndexedMailbox> readable) {
+            Map<Long, IndexedMailbox> readable,
+            boolean partial) {
         /// Empty unless the index is complete, though perhaps for an earlier state than the tree's.
-        static Optional<Catalog> read(AccountRows.Snapshot snapshot, MailboxTree tree, IdCollisions collisions) {
+        static Optional<Catalog> read(
+                AccountRows.Snapshot snapshot, MailboxTree tree, IdCollisions collisions, boolean personal) {
             Header header = Header.decode(snapshot.header());
             if (header == null || !header.complete() || header.generation() != tree.generation()) {
                 return Optional.empty();
@@ -63,13 +73,18 @@ public final class DiskIndex implements AccountIndex {
                     readable.put(each.mailbox().id(), new IndexedMailbox(each, modSeq));
                 }
             }
-            return Optional.of(new Catalog(header, tree, collisions, stored, readable));
+            return Optional.of(
+                    new Catalog(header, tree, collisions, stored, readable, !personal && !covers(readable, stored)));
         }
 
-        /// Whether the index has exactly the tree's mailboxes, each at least as new.
+        private static boolean covers(Map<Long, IndexedMailbox> readable, Map<Long, DiskMailbox> stored) {
+            return stored.values().stream().allMatch(each -> each.departed() || readable.containsKey(each.id));
+        }
+
+        /// Whether the index has the tree's mailboxes, each at least as new, and no others unless it is partial.
         boolean current() {
             return header.holders() == collisions.fingerprint()
-                    && stored.values().stream().allMatch(each -> each.departed() || readable.containsKey(each.id))
+                    && (partial || covers(readable, stored))
                     && readable.values().stream()
                             .allMatch(each -> each.modSeq >= each.seen.status().highestModSeq());
         }
@@ -83,7 +98,8 @@ public final class DiskIndex implements AccountIndex {
     }
 
     /// @param catalog of this snapshot, and current
-    DiskIndex(AccountRows.Snapshot snapshot, Catalog catalog) {
+    DiskIndex(MailStore store, AccountRows.Snapshot snapshot, Catalog catalog) {
+        this.store = store;
         this.snapshot = snapshot;
         this.catalog = catalog;
     }
@@ -105,7 +121,35 @@ public final class DiskIndex implements AccountIndex {
 
     @Override
     public MailboxCounts counts(ModSeqs.Key key) {
-        return catalog.readable.containsKey(key.id()) ? catalog.stored.get(key.id()).counts : new MailboxCounts();
+        IndexedMailbox mailbox = catalog.readable.get(key.id());
+        if (mailbox == null) {
+            return new MailboxCounts();
+        }
+        MailboxCounts counts = catalog.stored.get(key.id()).counts;
+        return catalog.partial && counts.unreadEmails != mailbox.seen.status().unseen()
+                ? recounted(mailbox, counts)
+                : counts;
+    }
+
+    /// The stored counts take an email as read if any copy is, also one that this reader cannot see.
+    private MailboxCounts recounted(IndexedMailbox mailbox, MailboxCounts stored) {
+        Set<IndexedEmail> unread = new HashSet<>();
+        MailboxView view = store.view(mailbox.id());
+        for (int i = 0; i < view.size(); i++) {
+            if (!view.flags(i).has(Flags.SEEN)) {
+                Optional.ofNullable(snapshot.get(DiskKeys.uid(mailbox.id(), view.uid(i))))
+                        .map(value -> email(DiskRows.decodeNumber(value)))
+                        .filter(email -> email.unread() && email.mailboxes().contains(mailbox))
+                        .ifPresent(unread::add);
+            }
+        }
+        MailboxCounts counts = new MailboxCounts();
+        counts.totalEmails = stored.totalEmails;
+        counts.totalThreads = stored.totalThreads;
+        counts.unreadEmails = unread.size();
+        counts.unreadThreads = (int)
+                unread.stream().mapToLong(email -> email.thread).distinct().count();
+        return counts;
     }
 
     @Override
@@ -161,6 +205,9 @@ public final class DiskIndex implements AccountIndex {
 
     @Override
     public Collection<IndexedEmail> emails() {
+        if (catalog.partial) {
+            throw new NeedsWholeAccount();
+        }
         List<IndexedEmail> all = new ArrayList<>();
         byte[] table = DiskKeys.table(DiskKeys.EMAIL);
         snapshot.scan(table, table, (key, _) -> all.add(email(DiskKeys.numberOf(key))));
@@ -183,6 +230,7 @@ public final class DiskIndex implements AccountIndex {
         byte[] value = snapshot.get(DiskKeys.numbered(DiskKeys.THREAD, number));
         return DiskRows.ThreadRow.decode(value).members().stream()
                 .map(member -> email(member.email()))
+                .filter(Objects::nonNull)
                 .toList();
     }
 }

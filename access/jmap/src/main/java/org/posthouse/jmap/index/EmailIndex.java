@@ -52,6 +52,9 @@ public final class EmailIndex implements AccountIndex {
     public final long generation;
     public final QueryResults results = new QueryResults();
 
+    /// The user whose rights its tree has; null while it is catching up.
+    public String reader;
+
     private final IdCollisions collisions;
     private final SortedMap<ModSeqs.Key, IndexedMailbox> mailboxes = new TreeMap<>();
     private final Map<ModSeqs.Key, IndexedMailbox> departed = new HashMap<>(); // deleted, or not readable any more

@@ -33,14 +33,16 @@ public final class EmailIndexes {
     }
 
     /// An empty one unless one of this generation is kept.
-    public EmailIndex get(Name name, long generation) {
+    ///
+    /// @param recordsUser in whose table its [IdCollisions] are
+    public EmailIndex get(Name name, String recordsUser, long generation) {
         lock.lock();
         try {
             Kept found = kept.get(name);
             if (found != null && found.index.generation == generation) {
                 return found.index;
             }
-            EmailIndex index = new EmailIndex(generation, new IdCollisions(name.user, name.accountId));
+            EmailIndex index = new EmailIndex(generation, new IdCollisions(recordsUser, name.accountId));
             keep(name, new Kept(index, 1));
             return index;
         } finally {

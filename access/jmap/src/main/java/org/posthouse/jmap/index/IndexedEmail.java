@@ -102,13 +102,16 @@ public final class IndexedEmail {
 
     /// As a [DiskIndex] has it.
     ///
-    /// @param mailboxes by id in the store
+    /// @param mailboxes those that the user may read, by id in the store
+    /// @return null if it is in none of them
     static IndexedEmail of(DiskRows.EmailRow stored, Map<Long, IndexedMailbox> mailboxes) {
         IndexedEmail email = new IndexedEmail(stored.numbers(), stored.receivedAt(), stored.size());
         for (DiskRows.Copy copy : stored.copies()) {
-            email.rows = new Row(mailboxes.get(copy.mailbox()), copy, email);
+            if (mailboxes.containsKey(copy.mailbox())) {
+                email.rows = new Row(mailboxes.get(copy.mailbox()), copy, email);
+            }
         }
-        return email;
+        return email.rows == null ? null : email;
     }
 
     /// One like it under another number, without messages.

@@ -9,7 +9,6 @@ import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.WriteBudget;
 import org.posthouse.mailstore.StoreException;
@@ -19,13 +18,13 @@ public record BlobCopy(Blobs blobs) implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount to = call.account(arguments.only("fromAccountId", "accountId", "blobIds"));
-        MailAccount from = EmailCopy.from(call, arguments);
+        String to = call.accountId(arguments.only("fromAccountId", "accountId", "blobIds"));
+        String from = EmailCopy.from(call, arguments);
         Set<String> ids = StandardSet.ids(arguments, "blobIds");
         return call.journal().once(call, _ -> {
             ObjectNode answer = Jmap.object()
-                    .put("fromAccountId", from.id())
-                    .put("accountId", to.id())
+                    .put("fromAccountId", from)
+                    .put("accountId", to)
                     .putNull("copied")
                     .putNull("notCopied");
             WriteBudget budget = new WriteBudget();

@@ -17,7 +17,6 @@ import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.WriteBudget;
@@ -32,16 +31,14 @@ public record BlobUpload(Blobs blobs) implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = call.account(arguments.only("accountId", "create"));
+        String accountId = call.accountId(arguments.only("accountId", "create"));
         Map<String, ObjectNode> create = StandardSet.objects(arguments, "create");
         return call.journal().once(call, _ -> {
-            SetAnswer answer = new SetAnswer(Jmap.object()
-                    .put("accountId", account.id())
-                    .putNull("created")
-                    .putNull("notCreated"));
+            SetAnswer answer = new SetAnswer(
+                    Jmap.object().put("accountId", accountId).putNull("created").putNull("notCreated"));
             WriteBudget budget = new WriteBudget();
             for (Map.Entry<String, ObjectNode> each : create.entrySet()) {
-                try (BlobReader reader = blobs.reader(call, account)) {
+                try (BlobReader reader = blobs.reader(call, accountId)) {
                     Arguments upload = new Arguments(each.getValue());
                     Optional<String> type = SetError.reading("type", () -> type(upload));
                     List<NewPart.Content> sources = SetError.reading("data", () -> sources(call, reader, upload));

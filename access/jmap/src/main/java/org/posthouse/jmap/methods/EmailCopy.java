@@ -1,47 +1,54 @@
 package org.posthouse.jmap.methods;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashSet;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Email;
 import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.Journal;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MailboxAssignment;
 import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.mime.EmailJson;
 import org.posthouse.jmap.mime.MessageSurvey;
 import org.posthouse.mail.NewPart;
 
-/// `Email/copy` (RFC 8621 section 4.7), between a user's own account and the public folders.
+/// `Email/copy` (RFC 8621 section 4.7). It runs where the target is served, and reaches the source by
+/// implicit calls. An original is destroyed only after its copy is stored.
 public final class EmailCopy implements JmapMethod {
     private final Blobs blobs;
-    private final EmailSet set;
     private final InstantSource clock;
 
     private record Plan(SetAnswer answer, NewEmails.Plan creations) {}
 
-    public EmailCopy(Blobs blobs, EmailSet set, InstantSource clock) {
+    public EmailCopy(Blobs blobs, InstantSource clock) {
         this.blobs = blobs;
-        this.set = set;
         this.clock = clock;
     }
 
     /// The account that `fromAccountId` names.
-    static MailAccount from(Call call, Arguments arguments) {
+    static String from(Call call, Arguments arguments) {
         String id = arguments.required("fromAccountId");
-        return call.account(id).orElseThrow(() -> new MethodException("fromAccountNotFound", "no account " + id));
+        if (!call.accounts().exists(id)) {
+            throw noSource(id);
+        }
+        return id;
+    }
+
+    private static MethodException noSource(String id) {
+        return new MethodException("fromAccountNotFound", "no account " + id);
     }
 
     @Override
@@ -54,8 +61,8 @@ public final class EmailCopy implements JmapMethod {
                 "create",
                 "onSuccessDestroyOriginal",
                 "destroyFromIfInState"));
-        MailAccount from = from(call, arguments);
-        if (from.id().equals(to.id())) {
+        String from = from(call, arguments);
+        if (from.equals(to.id())) {
             throw MethodException.invalid("fromAccountId and accountId must differ");
         }
         Map<String, ObjectNode> create = StandardSet.objects(arguments, "create");
@@ -63,45 +70,87 @@ public final class EmailCopy implements JmapMethod {
         Optional<String> destroyIfInState = arguments.text("destroyFromIfInState");
         ObjectNode response;
         try (BlobReader reader = blobs.reader(call, from)) {
-            NewEmails creations = new NewEmails(call.sizes(), to, create, new Originals(call, from, reader));
+            Originals originals = new Originals(call, from, create.values(), reader);
+            NewEmails creations = new NewEmails(call.sizes(), to, create, originals);
             Journal.Decision<Plan> decision = () -> {
-                SetAnswer.requireState(arguments.text("ifFromInState"), from.emailState());
+                SetAnswer.requireState(arguments.text("ifFromInState"), originals.load());
                 SetAnswer answer = SetAnswer.creating(to, arguments.text("ifInState"), to.emailState());
                 return new Plan(answer, creations.plan(new MailboxAssignment(call, to), clock.instant(), answer));
             };
             response = call.journal().once(call, "", Plan.class, decision, (plan, steps) -> {
                 reader.stopCounting();
                 creations.carryOut(plan.creations(), steps, plan.answer());
-                return EmailSet.end(to, plan.answer()).put("fromAccountId", from.id());
+                return EmailSet.end(to, plan.answer()).put("fromAccountId", from);
             });
         }
-        Set<String> copied = new LinkedHashSet<>();
-        response.path("created")
-                .properties()
-                .forEach(each -> copied.add(create.get(each.getKey()).get("id").textValue()));
-        if (destroy && !copied.isEmpty()) {
-            set.implicit(call, from, new StandardSet(destroyIfInState, Map.of(), Map.of(), copied));
+        ObjectNode removal = Jmap.object().put("accountId", from).put("ifInState", destroyIfInState.orElse(null));
+        response.path("created").properties().forEach(each -> removal.withArrayProperty("destroy")
+                .add(create.get(each.getKey()).get("id")));
+        if (destroy && removal.has("destroy")) {
+            try {
+                call.respondAlso("Email/set", call.invoke("Email/set", removal));
+            } catch (MethodException e) {
+                call.respondAlso("error", e.json());
+            }
         }
         return response;
     }
 
-    private record Originals(Call call, MailAccount from, BlobReader reader) implements NewEmails.Source {
+    /// A repeat that has a plan needs only their bytes, and one that was answered needs nothing.
+    private static final class Originals implements NewEmails.Source {
+        private final Call call;
+        private final String from;
+        private final Collection<ObjectNode> create;
+        private final BlobReader reader;
+        private final Map<String, JsonNode> byId = new HashMap<>();
+        private boolean loaded;
+
+        Originals(Call call, String from, Collection<ObjectNode> create, BlobReader reader) {
+            this.call = call;
+            this.from = from;
+            this.create = create;
+            this.reader = reader;
+        }
+
+        /// Reads their metadata, for the decision.
+        ///
+        /// @return the state of the source
+        String load() {
+            ObjectNode get = Jmap.object().put("accountId", from);
+            get.putArray("properties").add("keywords").add("receivedAt");
+            ArrayNode ids = get.putArray("ids");
+            create.stream()
+                    .map(each -> each.path("id"))
+                    .filter(JsonNode::isTextual)
+                    .forEach(ids::add);
+            try {
+                ObjectNode answer = call.invoke("Email/get", get);
+                answer.get("list").forEach(email -> byId.put(email.get("id").textValue(), email));
+                loaded = true;
+                return answer.get("state").textValue();
+            } catch (MethodException e) {
+                throw e.json().get("type").textValue().equals("accountNotFound") ? noSource(from) : e;
+            }
+        }
+
         @Override
-        public NewPart.Content message(String creationId, Arguments email, Instant now) throws IOException {
-            String blobId = Ids.blob(original(email).id());
+        public NewPart.Content message(String creationId, Arguments email, Instant now) {
+            String blobId = Ids.blob(id(email));
+            if (loaded && !byId.containsKey(id(email))) {
+                throw SetError.notFound();
+            }
             return out -> reader.copy(blobId, out);
         }
 
         @Override
-        public Arguments metadata(Arguments email, MessageSurvey message) throws IOException {
-            ObjectNode metadata = EmailJson.metadata(original(email)).retain("keywords", "receivedAt");
+        public Arguments metadata(Arguments email, MessageSurvey message) {
+            ObjectNode metadata = byId.get(id(email)).deepCopy();
             return new Arguments(metadata.setAll(email.json()));
         }
 
-        private Email original(Arguments email) throws IOException {
+        private String id(Arguments email) {
             StandardSet.requireOnly(email.json(), "id", "mailboxIds", "keywords", "receivedAt");
-            return from.email(call.resolve(SetError.reading("id", () -> email.required("id"))))
-                    .orElseThrow(SetError::notFound);
+            return call.resolve(SetError.reading("id", () -> email.required("id")));
         }
     }
 }

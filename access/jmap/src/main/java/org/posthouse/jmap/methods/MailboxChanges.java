@@ -16,7 +16,6 @@ import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.index.AccountIndex;
-import org.posthouse.jmap.index.EmailHistory;
 import org.posthouse.jmap.index.ModSeqs;
 
 /// `Mailbox/changes` (RFC 8621 section 2.2). A state has one hash for all names, roles and rights, so when one of
@@ -81,7 +80,7 @@ public final class MailboxChanges implements JmapMethod {
             throws IOException {
         try {
             Set<ModSeqs.Key> keys = new HashSet<>();
-            for (long number : new EmailHistory(account.store(), index, from.modSeqs, to.modSeqs).emails()) {
+            for (long number : account.history(index, from.modSeqs, to.modSeqs).emails()) {
                 if (index.email(number) != null) {
                     index.email(number).mailboxes().forEach(mailbox -> keys.add(mailbox.seen.key()));
                 }

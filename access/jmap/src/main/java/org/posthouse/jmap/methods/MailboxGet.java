@@ -15,6 +15,7 @@ import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.Principals;
 import org.posthouse.jmap.index.MailboxCounts;
 import org.posthouse.mail.Rights;
 
@@ -28,15 +29,19 @@ public final class MailboxGet implements JmapMethod {
                     COUNTS.stream())
             .toList();
 
+    private static final List<String> WITH_SHARING =
+            Stream.concat(PROPERTIES.stream(), Stream.of(ShareWith.PROPERTY)).toList();
+
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
         MailAccount account = call.account(arguments.only("accountId", "ids", "properties"));
-        Set<String> properties = StandardGet.properties(arguments, PROPERTIES);
+        Set<String> properties =
+                StandardGet.properties(arguments, call.uses(Principals.MAIL_SHARE) ? WITH_SHARING : PROPERTIES);
         if (Collections.disjoint(properties, COUNTS)) {
             Collection<String> ids =
                     StandardGet.ids(call, arguments, () -> account.tree().byId().keySet());
             return StandardGet.answer(call, account, account.mailboxState(), ids, properties, id -> account.mailbox(id)
-                    .map(mailbox -> json(account, mailbox)));
+                    .map(mailbox -> json(call, account, mailbox)));
         }
         return account.read(index -> {
             Map<String, JmapMailbox> all = index.tree().byId();
@@ -47,12 +52,12 @@ public final class MailboxGet implements JmapMethod {
                     StandardGet.ids(call, arguments, all::keySet),
                     properties,
                     id -> Optional.ofNullable(all.get(id))
-                            .map(mailbox -> counted(json(account, mailbox), index.counts(mailbox.key()))));
+                            .map(mailbox -> counted(json(call, account, mailbox), index.counts(mailbox.key()))));
         });
     }
 
     /// Without counts.
-    static ObjectNode json(MailAccount account, JmapMailbox mailbox) {
+    static ObjectNode json(Call call, MailAccount account, JmapMailbox mailbox) {
         ObjectNode json = Jmap.object()
                 .put("id", mailbox.id())
                 .put("name", mailbox.name())
@@ -61,20 +66,20 @@ public final class MailboxGet implements JmapMethod {
                 .put("sortOrder", mailbox.sortOrder())
                 .put("isSubscribed", mailbox.subscribed());
         Rights rights = mailbox.rights();
-        boolean movable = account.personal()
+        boolean movable = !account.isPublic()
                 && rights.has(Rights.DELETE)
                 && !mailbox.role().equals("inbox");
-        json.putObject("myRights")
-                .put("mayReadItems", mailbox.readable())
-                .put("mayAddItems", rights.has(Rights.INSERT))
-                .put("mayRemoveItems", rights.has(Rights.DELETE_MESSAGES | Rights.EXPUNGE))
-                .put("maySetSeen", rights.has(Rights.SEEN))
-                .put("maySetKeywords", rights.has(Rights.WRITE))
-                .put("mayCreateChild", account.personal() && rights.has(Rights.CREATE))
+        ObjectNode mine = ShareWith.json(rights)
+                .put("mayCreateChild", !account.isPublic() && rights.has(Rights.CREATE))
                 .put("mayRename", movable)
-                .put("mayDelete", movable)
-                .put("maySubmit", rights.has(Rights.POST));
-        return json;
+                .put("mayDelete", movable);
+        if (call.uses(Principals.MAIL_SHARE)) {
+            ObjectNode shared = ShareWith.of(mailbox);
+            json.set(ShareWith.PROPERTY, shared.isEmpty() ? null : shared);
+        } else {
+            mine.remove("mayShare");
+        }
+        return json.set("myRights", mine);
     }
 
     static ObjectNode counted(ObjectNode json, MailboxCounts counts) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.posthouse.folders.PublicFolders;
 import org.posthouse.imap.Namespaces;
 import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
@@ -32,12 +31,14 @@ import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.StoreException;
 
-/// `Mailbox/set` (RFC 8621 section 2.5). Of a public folder, a user sets only `isSubscribed` and `sortOrder`.
+/// `Mailbox/set` (RFC 8621 section 2.5). Of a public folder, a user sets only `isSubscribed`, `sortOrder` and
+/// `shareWith`.
 ///
 /// Each creation and each destruction is one of the call's [NumberedActions], and is checked inside that step: a repeat
 /// must not refuse what its first attempt has done. An update needs none, since it says how things shall be.
 public final class MailboxSet implements JmapMethod {
-    private static final List<String> SETTABLE = List.of("name", "parentId", "role", "sortOrder", "isSubscribed");
+    private static final List<String> SETTABLE =
+            List.of("name", "parentId", "role", "sortOrder", "isSubscribed", ShareWith.PROPERTY);
     private static final List<String> ROLES = List.of("archive", "drafts", "junk", "sent", "trash");
 
     /// @param destroy children before their parents
@@ -118,8 +119,9 @@ public final class MailboxSet implements JmapMethod {
     private static ObjectNode create(Call call, MailAccount account, ObjectNode given, NumberedActions steps)
             throws IOException {
         Action.Created created = steps.execute(account.store(), () -> {
-            requirePersonal(account);
+            requireNotPublic(account);
             StandardSet.requireSame(Jmap.object(), given, SETTABLE);
+            var _ = ShareWith.changes(call, account, Optional.empty(), given.path(ShareWith.PROPERTY));
             Wanted wanted = wanted(call, account, given, Optional.empty());
             return new Action.Create(account.owner(), wanted.path, specialUse(wanted.role));
         });
@@ -134,9 +136,12 @@ public final class MailboxSet implements JmapMethod {
                 properties.unsigned("sortOrder").orElse(0L),
                 properties.flag("isSubscribed", true));
         apply(account, made, rest);
+        if (account.personal() && given.has(ShareWith.PROPERTY)) { // in place of what it inherits
+            share(account, made, ShareWith.changes(call, account, Optional.of(made), given.get(ShareWith.PROPERTY)));
+        }
         call.changed();
         ObjectNode json = MailboxGet.counted(
-                MailboxGet.json(account, account.mailbox(made.id()).orElseThrow(SetError::notFound)),
+                MailboxGet.json(call, account, account.mailbox(made.id()).orElseThrow(SetError::notFound)),
                 new MailboxCounts());
         given.properties().stream()
                 .filter(each ->
@@ -148,16 +153,19 @@ public final class MailboxSet implements JmapMethod {
     private static void update(Call call, MailAccount account, String id, ObjectNode patch, NumberedActions steps)
             throws IOException {
         JmapMailbox mailbox = account.mailbox(id).orElseThrow(SetError::notFound);
-        ObjectNode before = MailboxGet.json(account, mailbox);
+        ObjectNode before = MailboxGet.json(call, account, mailbox).set(ShareWith.PROPERTY, ShareWith.of(mailbox));
         if (MailboxGet.COUNTS.stream().anyMatch(patch::has)) {
             account.read(index -> MailboxGet.counted(before, index.counts(mailbox.key())));
         }
         ObjectNode after = StandardSet.patched(before, patch);
         StandardSet.requireSame(before, after, SETTABLE);
         Wanted wanted = wanted(call, account, after, Optional.of(mailbox));
+        Map<String, Rights> grants =
+                ShareWith.changes(call, account, Optional.of(mailbox), after.path(ShareWith.PROPERTY));
         steps.begin();
         try {
             apply(account, mailbox, wanted);
+            share(account, mailbox, grants);
         } finally {
             call.changed();
         }
@@ -176,7 +184,9 @@ public final class MailboxSet implements JmapMethod {
             throw SetError.invalid("sortOrder", "sortOrder is below 2^31");
         }
         if (!role.equals(present.map(JmapMailbox::role).orElse(""))) {
-            requirePersonal(account);
+            if (account.communal() || !account.mayCreateTopLevel()) {
+                throw SetError.forbidden("only the account's owner can change roles");
+            }
             boolean taken = !role.isEmpty()
                     && account.mailboxes().stream().anyMatch(each -> each.role().equals(role));
             if (taken
@@ -210,7 +220,7 @@ public final class MailboxSet implements JmapMethod {
         }
         Optional<JmapMailbox> parent = parentId.map(
                 id -> account.mailbox(id).orElseThrow(() -> SetError.invalid("parentId", "there is no such mailbox")));
-        if (parent.isPresent() && !parent.get().rights().has(Rights.CREATE)) {
+        if (!parent.map(each -> each.rights().has(Rights.CREATE)).orElseGet(account::mayCreateTopLevel)) {
             throw SetError.forbidden("you may not make mailboxes there");
         }
         String above = parent.map(each -> each.mailbox().name() + MailboxNames.SEPARATOR)
@@ -225,9 +235,7 @@ public final class MailboxSet implements JmapMethod {
                     "a path has " + MailboxNames.LEVELS_MAX + " levels and " + MailboxNames.BYTES_MAX
                             + " bytes at most");
         }
-        PublicFolders folders = new PublicFolders(account.store());
-        if (Namespaces.reserves(path)
-                || (folders.exist() && folders.prefix(account.user()).equals(path + "/"))) {
+        if (!account.communal() && (Namespaces.reserves(path) || account.isPublicPrefix(path))) {
             throw SetError.invalid("name", "this name is kept for shared mailboxes and public folders");
         }
         if (account.store().mailbox(account.owner(), path).isPresent()) {
@@ -252,9 +260,13 @@ public final class MailboxSet implements JmapMethod {
             execute(account, new Action.Annotate(mailbox.mailbox().id(), account.user(), notes));
         }
         if (wanted.subscribed != mailbox.subscribed()) {
-            String prefix = account.personal() ? "" : new PublicFolders(account.store()).prefix(account.user());
-            execute(account, new Action.Subscribe(account.user(), prefix + wanted.path, wanted.subscribed));
+            account.subscribe(wanted.path, wanted.subscribed);
         }
+    }
+
+    private static void share(MailAccount account, JmapMailbox mailbox, Map<String, Rights> grants) {
+        grants.forEach((identifier, rights) ->
+                execute(account, new Action.SetAcl(mailbox.mailbox().id(), identifier, Action.Change.REPLACE, rights)));
     }
 
     /// The store keeps subscriptions by name, as IMAP does. They are made first, so that a failover loses none.
@@ -264,10 +276,9 @@ public final class MailboxSet implements JmapMethod {
                 .map(each -> each.mailbox().name())
                 .filter(name -> (name + "/").startsWith(from + "/"))
                 .toList();
-        subscribed.forEach(name ->
-                execute(account, new Action.Subscribe(account.user(), to + name.substring(from.length()), true)));
+        subscribed.forEach(name -> account.subscribe(to + name.substring(from.length()), true));
         execute(account, new Action.Rename(account.owner(), from, to));
-        subscribed.forEach(name -> execute(account, new Action.Subscribe(account.user(), name, false)));
+        subscribed.forEach(name -> account.subscribe(name, false));
     }
 
     private static Action.Delete deletion(MailAccount account, String id, boolean withEmails) {
@@ -280,22 +291,20 @@ public final class MailboxSet implements JmapMethod {
             throw new SetError("mailboxHasEmail", "the mailbox is not empty");
         }
         if (mailbox.subscribed()) { // or IMAP clients would go on showing the name
-            execute(
-                    account,
-                    new Action.Subscribe(account.user(), mailbox.mailbox().name(), false));
+            account.subscribe(mailbox.mailbox().name(), false);
         }
         return new Action.Delete(account.owner(), mailbox.mailbox().name());
     }
 
     private static void requireMovable(MailAccount account, JmapMailbox mailbox) {
-        requirePersonal(account);
+        requireNotPublic(account);
         if (inbox(mailbox) || !mailbox.rights().has(Rights.DELETE)) {
             throw SetError.forbidden("this mailbox cannot be renamed, moved or destroyed");
         }
     }
 
-    private static void requirePersonal(MailAccount account) {
-        if (!account.personal()) {
+    private static void requireNotPublic(MailAccount account) {
+        if (account.isPublic()) {
             throw SetError.forbidden("administrators make and change public folders");
         }
     }

@@ -1,0 +1,76 @@
+package org.posthouse.jmap;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreException.Kind;
+
+/// Answers a [PeerMessage] message. It checks the caller's rights itself, as for a request from a client.
+final class ForwardedService {
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private ForwardedService() {}
+
+    /// @throws StoreException if the message is to be sent again, to whoever has the host's mail by then
+    static byte[] serve(Jmap jmap, MailStore store, byte[] bytes) throws IOException {
+        PeerMessage message = PeerMessage.JSON.readValue(bytes, PeerMessage.class);
+        if (jmap.cluster().locate(message.host()) != JmapCluster.Location.HERE) {
+            throw new StoreException(Kind.NOT_OPEN, message.host() + " is not on this virtual server");
+        }
+        var caller = new JmapCaller(
+                message.user(), store.of(message.user()), InetAddress.ofLiteral(message.client()), message.byCookie());
+        Optional<JmapAccounts.Guest> guest = message.host().equals(message.user())
+                ? Optional.empty()
+                : Optional.of(new JmapAccounts.Guest(message.host(), new HashSet<>(message.subscriptions())));
+        Epoch epoch = caller.store().enter();
+        ObjectNode answer;
+        try {
+            answer = run(new JmapAccounts(jmap, caller, guest), message.task());
+        } catch (MethodException e) {
+            answer = refusal(Kind.OVERLOADED, e);
+        } catch (StoreException e) {
+            if (e.kind() == Kind.NOT_OPEN) {
+                throw e;
+            }
+            answer = refusal(e.kind(), e);
+        }
+        caller.store().confirm(epoch);
+        return PeerMessage.JSON.writeValueAsBytes(answer);
+    }
+
+    private static ObjectNode refusal(Kind kind, RuntimeException cause) {
+        return Jmap.object().put("refused", kind.name()).put("description", cause.getMessage());
+    }
+
+    private static ObjectNode run(JmapAccounts accounts, PeerMessage.Task task) throws IOException {
+        return switch (task) {
+            case PeerMessage.Invoke call -> Request.answer(accounts, call);
+            case PeerMessage.ReadBlob read -> chunk(accounts, read);
+            case PeerMessage.ReadStates(String id) ->
+                PeerMessage.JSON.valueToTree(
+                        accounts.local(id).map(accounts.jmap()::states).orElse(Map.of()));
+            case PeerMessage.Subscribe(String name, boolean subscribed) -> {
+                accounts.subscribe(name, subscribed);
+                yield Jmap.object();
+            }
+        };
+    }
+
+    private static ObjectNode chunk(JmapAccounts accounts, PeerMessage.ReadBlob read) throws IOException {
+        Optional<Blobs> blobs = accounts.jmap().blobs();
+        Optional<Blobs.Download> found =
+                blobs.isEmpty() ? Optional.empty() : blobs.get().download(accounts, read.accountId(), read.blobId());
+        if (found.isEmpty()) {
+            return Jmap.object();
+        }
+        try (Blobs.Download blob = found.get()) {
+            return Jmap.object().put("length", blob.length()).put("bytes", blob.read(read.offset(), CHUNK_BYTES));
+        }
+    }
+}

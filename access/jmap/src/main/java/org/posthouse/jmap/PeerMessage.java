@@ -1,0 +1,54 @@
+package org.posthouse.jmap;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/// A message from one virtual server's JMAP to another's, as JSON. [Forwarder] sends it, [ForwardedService] answers.
+///
+/// @param host the user whose virtual server it is for
+/// @param user the caller, whom the sender has authenticated
+/// @param subscriptions the caller's to the host's mailboxes
+record PeerMessage(
+        String host, String user, String client, boolean byCookie, Set<String> subscriptions, PeerMessage.Task task) {
+    static final ObjectMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
+    @JsonSubTypes({
+        @JsonSubTypes.Type(Invoke.class),
+        @JsonSubTypes.Type(ReadBlob.class),
+        @JsonSubTypes.Type(ReadStates.class),
+        @JsonSubTypes.Type(Subscribe.class)
+    })
+    sealed interface Task {}
+
+    /// A method call. Answer: `responses`, with those of implicit calls, and `openedBytes`.
+    ///
+    /// @param openedBytes by the request so far
+    record Invoke(
+            UUID requestId,
+            int index,
+            String part,
+            Set<String> using,
+            Map<String, String> createdIds,
+            long openedBytes,
+            String method,
+            ObjectNode arguments)
+            implements Task {}
+
+    /// A piece of a message or upload. Answer: `bytes` and the blob's `length`, or nothing if there is no such blob.
+    record ReadBlob(String accountId, String blobId, long offset) implements Task {}
+
+    /// Answer: the states by type, or nothing if there is no such account.
+    record ReadStates(String accountId) implements Task {}
+
+    record Subscribe(String name, boolean subscribed) implements Task {}
+}

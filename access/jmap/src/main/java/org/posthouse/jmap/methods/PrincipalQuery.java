@@ -1,0 +1,49 @@
+package org.posthouse.jmap.methods;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.posthouse.jmap.Arguments;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.JmapMethod;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.Principals;
+import org.posthouse.jmap.Writing;
+
+/// `Principal/query` (RFC 9670 section 2.4). The directory cannot be listed: a user who shares nothing with the caller
+/// is found only by a whole address.
+public final class PrincipalQuery implements JmapMethod {
+    @Override
+    public ObjectNode call(Call call, Arguments arguments) throws IOException {
+        MailAccount own = Writing.personal(call, StandardQuery.ofQuery(arguments));
+        Set<String> candidates = new TreeSet<>(PrincipalGet.known(call));
+        Predicate<String> filter = StandardQuery.filter(arguments, (name, condition) -> switch (name) {
+            case "email", "name", "text" -> {
+                String sought = condition.required(name).toLowerCase(Locale.ROOT);
+                Optional<String> named = call.accounts().cluster().user(sought);
+                named.ifPresent(candidates::add);
+                yield user -> user.contains(sought) || named.equals(Optional.of(user));
+            }
+            case "type" -> _ -> condition.required(name).equals("individual");
+            case "accountIds" -> user -> condition.texts(name).orElseThrow().contains(Ids.account(user));
+            default -> throw StandardQuery.unsupportedFilter("principals have no condition " + name);
+        });
+        Comparator<String> order = StandardQuery.<String>sort(
+                        arguments, (property, _) -> property.matches("name|email") ? Comparator.naturalOrder() : null)
+                .orElse(Comparator.naturalOrder());
+        List<String> ids = candidates.stream()
+                .filter(filter)
+                .sorted(order)
+                .map(Principals::id)
+                .toList();
+        return StandardQuery.answer(call, own, arguments, PrincipalGet.state(call), StandardQuery.Results.of(ids))
+                .put("canCalculateChanges", false);
+    }
+}
