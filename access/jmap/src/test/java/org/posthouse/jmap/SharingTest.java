@@ -159,11 +159,12 @@ class SharingTest {
         share(project, bob, EDIT);
         String message = "Subject: large\r\n\r\n" + "0123456789abcdef\r\n".repeat(150_000);
         String blob = cluster.upload(bob, message);
-        JsonNode answers = bob.request("r", """
+        String calls = """
                 [['Mailbox/set', {accountId: '%s', create: {sub: {name: 'Sub', parentId: '%s'},
                     top: {name: 'Top'}}}, 'a'],
                  ['Email/import', {accountId: '%s', emails: {e: {blobId: '%s', mailboxIds: {'#sub': true}}}}, 'b'],
-                 ['Email/set', {accountId: '%s', update: {'#e': {'keywords/$flagged': true}}}, 'c']]""", anns, project, anns, blob, anns);
+                 ['Email/set', {accountId: '%s', update: {'#e': {'keywords/$flagged': true}}}, 'c']]""";
+        JsonNode answers = bob.request("r", calls, anns, project, anns, blob, anns);
         assertThat(answers.at("/0/1/notCreated/top/type").textValue()).isEqualTo("forbidden");
         String email = answers.at("/1/1/created/e/id").textValue();
         assertThat(ids(ann, anns, "{hasKeyword: '$flagged'}")).containsExactly(email);
