@@ -30,6 +30,7 @@
     <module>flow/sieve</module>
     <module>access/session</module>
     <module>store/folders</module>
+    <module>store/sharing</module>
     <module>store/compliance</module>
     <module>cluster/resources</module>
     <module>flow/quarantine</module>
@@ -145,6 +146,7 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>sieve</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId><version>${project.version}</version></dependency>

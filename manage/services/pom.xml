@@ -20,6 +20,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>migration</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>compliance</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId></dependency>

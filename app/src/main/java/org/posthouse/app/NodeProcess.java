@@ -98,11 +98,13 @@ import org.posthouse.services.store.ComplianceService;
 import org.posthouse.services.store.FolderService;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.services.store.NodeImports;
+import org.posthouse.services.store.NodeServers;
 import org.posthouse.services.store.OldServers;
 import org.posthouse.services.store.RestoreGate;
 import org.posthouse.services.store.ScriptService;
 import org.posthouse.services.store.UidlService;
 import org.posthouse.session.SessionService;
+import org.posthouse.sharing.ClusterStores;
 import org.posthouse.smtp.IncomingService;
 import org.posthouse.transport.DirectMail;
 import org.posthouse.transport.Egress;
@@ -143,6 +145,7 @@ public final class NodeProcess {
     private final AgentCluster cluster = new AgentCluster(agent);
     private final Quarantines quarantines = new Quarantines(cluster);
     private final NodeUsers users = new NodeUsers(cluster);
+    private final ClusterStores stores;
     private NodeCertificates certificates; // once it has started
     private ContentScanners scanners; // the same
     private NodeMonitoring monitoring; // the same
@@ -157,6 +160,7 @@ public final class NodeProcess {
         this.setup = setup;
         this.trace = new TraceService(setup.folder());
         this.outside = outside;
+        this.stores = new ClusterStores(new NodeServers(setup.name(), cluster));
     }
 
     /// Runs until the process is told to end.
@@ -293,6 +297,7 @@ public final class NodeProcess {
 
     private void startOperatorServices(LinkServices services, NodeAgent started, MailServices mail) throws IOException {
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(setup.folder(), started));
+        NodeServers.start(stores, started, services);
         services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started));
         services.register(ScriptService.KIND, LinkServices::nodesAndFullOperators, new ScriptService(started));
         new ComplianceService(started, mail).start(services);

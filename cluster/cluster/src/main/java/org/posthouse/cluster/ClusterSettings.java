@@ -50,6 +50,7 @@ public record ClusterSettings(
             .with(new MailPropertySet("scan-on-encrypted", Optional.of("refuse")))
             .with(new MailPropertySet("scan-on-too-deep", Optional.of("refuse")))
             .with(new MailPropertySet("scan-on-incomplete", Optional.of("refuse")))
+            .with(new MailPropertySet(MailSettings.GRANT_SCOPE.name(), Optional.of("cluster")))
             .with(new MailPropertySet(MailSettings.HIDE_CLIENT_ADDRESS.name(), Optional.of("on")));
 
     private static final String VALIDATE_EVERY = "validate-every";

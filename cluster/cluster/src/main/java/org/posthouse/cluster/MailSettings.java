@@ -299,6 +299,13 @@ public final class MailSettings {
             ON_OFF,
             "Whether Received omits the IP address and HELO name of users. A new cluster is created with on.");
 
+    public static final Setting<String> GRANT_SCOPE = add(
+            18,
+            "grant-scope",
+            "virtual-server",
+            word("cluster or virtual-server", "cluster|virtual-server"),
+            "Whose users a folder's grant to anyone, or to a list, reaches. A new cluster is created with cluster.");
+
     private MailSettings() {}
 
     private static <T> Setting<T> add(int level, String name, String standard, SettingType<T> type, String meaning) {

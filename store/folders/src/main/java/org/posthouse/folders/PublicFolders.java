@@ -1,9 +1,11 @@
 package org.posthouse.folders;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.MailStore;
@@ -116,11 +118,29 @@ public final class PublicFolders {
 
     /// The same by its mailbox.
     public Rights rights(Mailbox folder, String user) {
+        return rights(folder, user, name -> store.mailbox(Mailbox.PUBLIC, name));
+    }
+
+    /// The folders in which somebody has any right, by name. For listing: no other virtual server is asked.
+    public Map<Mailbox, Rights> visibleTo(String user) {
+        Map<String, Mailbox> byName = new LinkedHashMap<>();
+        store.mailboxes(Mailbox.PUBLIC).forEach(folder -> byName.put(folder.name(), folder));
+        Map<Mailbox, Rights> visible = new LinkedHashMap<>();
+        for (Mailbox folder : byName.values()) {
+            Rights rights = rights(folder, user, name -> Optional.ofNullable(byName.get(name)));
+            if (!rights.equals(Rights.NONE)) {
+                visible.put(folder, rights);
+            }
+        }
+        return visible;
+    }
+
+    private Rights rights(Mailbox folder, String user, Function<String, Optional<Mailbox>> byName) {
         Optional<String> above = PublicFolder.holdsFor(folder.name());
         if (above.isEmpty()) {
             return granted(folder.acl(), user);
         }
-        return store.mailbox(Mailbox.PUBLIC, above.get())
+        return byName.apply(above.get())
                 .map(moderated -> granted(moderated.acl(), user))
                 .filter(rights -> rights.has(MODERATES))
                 .map(rights -> rights.minus(NOT_AMONG_HELD))
@@ -137,7 +157,7 @@ public final class PublicFolders {
             }
             if (negative) {
                 withheld = withheld.plus(entry.getValue());
-            } else {
+            } else if (!acl.namedOnly() || entry.getKey().equals(user)) {
                 granted = granted.plus(entry.getValue());
             }
         }

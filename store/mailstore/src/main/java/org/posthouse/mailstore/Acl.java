@@ -11,7 +11,8 @@ import org.posthouse.mailstore.index.ByteWriter;
 /// with `-` before it, rights that are withheld. Immutable.
 ///
 /// @param entries sorted; none of them empty
-public record Acl(SortedMap<String, Rights> entries) {
+/// @param namedOnly whether only grants that name a user count, and not those to `anyone` or to a list; never stored
+public record Acl(SortedMap<String, Rights> entries, boolean namedOnly) {
     /// Everybody.
     public static final String ANYONE = "anyone";
     /// Nobody is named: the owner may do everything, others nothing.
@@ -22,6 +23,15 @@ public record Acl(SortedMap<String, Rights> entries) {
         entries = Collections.unmodifiableSortedMap(entries);
     }
 
+    public Acl(SortedMap<String, Rights> entries) {
+        this(entries, false);
+    }
+
+    /// As it counts for users of another virtual server, while grants to `anyone` end at the server's border.
+    public Acl forOutsiders() {
+        return new Acl(entries, true);
+    }
+
     /// What a user may do: what is granted to the user and to anyone, without what is withheld from either. An owner
     /// who is not named has everything, and one who is cannot lose [Rights#OWNERS].
     public Rights of(String user, String owner) {
@@ -30,7 +40,7 @@ public record Acl(SortedMap<String, Rights> entries) {
             return owns ? Rights.ALL : Rights.NONE;
         }
         Rights granted = entries.getOrDefault(user, owns ? Rights.ALL : Rights.NONE)
-                .plus(entries.getOrDefault(ANYONE, Rights.NONE))
+                .plus(namedOnly ? Rights.NONE : entries.getOrDefault(ANYONE, Rights.NONE))
                 .minus(entries.getOrDefault("-" + user, Rights.NONE))
                 .minus(entries.getOrDefault("-" + ANYONE, Rights.NONE));
         return owns ? granted.plus(Rights.OWNERS) : granted;

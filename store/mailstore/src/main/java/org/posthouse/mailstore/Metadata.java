@@ -2,7 +2,9 @@ package org.posthouse.mailstore;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.apply.AccessActions;
 import org.posthouse.mailstore.index.FlagPage;
@@ -41,6 +43,19 @@ public class Metadata {
             }
             found.sort(Comparator.comparing(Annotation::entry));
             return found;
+        });
+    }
+
+    /// The ids of all mailboxes whose access control lists grant something to others than their owners.
+    public Set<Long> granting() {
+        return source.read(index -> {
+            Set<Long> ids = new HashSet<>();
+            byte[] prefix = {Keys.GRANT};
+            index.scan(prefix, prefix, (key, _) -> {
+                ids.add(Keys.mailboxOfGrant(key));
+                return true;
+            });
+            return ids;
         });
     }
 

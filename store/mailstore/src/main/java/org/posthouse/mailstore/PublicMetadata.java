@@ -61,6 +61,14 @@ public final class PublicMetadata {
         return all;
     }
 
+    /// Together with folders of other virtual servers.
+    public PublicMetadata with(Collection<Entries> others) {
+        PublicMetadata joined = new PublicMetadata();
+        all().forEach(joined::add);
+        others.forEach(joined::add);
+        return joined;
+    }
+
     private static Map<String, String> values(Index.View view, long id) {
         Map<String, String> values = new HashMap<>();
         byte[] prefix = Keys.annotation(id, "", "");

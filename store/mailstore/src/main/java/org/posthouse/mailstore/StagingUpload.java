@@ -2,15 +2,15 @@ package org.posthouse.mailstore;
 
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.posthouse.mailstore.index.Hashes;
 
 /// Takes in a body: kept here up to 256 kB, sent ahead in pieces beyond.
-final class StagingUpload extends MailStore.Upload {
+public final class StagingUpload extends MailStore.Upload {
     private static final SecureRandom IDS = new SecureRandom();
     private static final int CAPACITY_FIRST = 8 << 10;
 
-    private final StoreService store;
-    private final Epoch epoch;
+    private final Consumer<Action.Piece> stager;
     private byte[] buffer = new byte[CAPACITY_FIRST];
     private int buffered;
     private long stagedId;
@@ -18,9 +18,9 @@ final class StagingUpload extends MailStore.Upload {
     private int stagedSum;
     private boolean finished;
 
-    StagingUpload(StoreService store) {
-        this.store = store;
-        this.epoch = store.enter();
+    /// @param stager sends a piece ahead
+    public StagingUpload(Consumer<Action.Piece> stager) {
+        this.stager = stager;
     }
 
     static long newId() {
@@ -58,7 +58,7 @@ final class StagingUpload extends MailStore.Upload {
             stagedId = newId();
         }
         byte[] piece = Arrays.copyOf(buffer, buffered);
-        store.stage(epoch, stagedId, stagedLength, piece);
+        stager.accept(new Action.Piece(stagedId, stagedLength, new NewBody.Inline(piece)));
         stagedSum = Hashes.crc32cOfBoth(stagedSum, Hashes.crc32c(piece), piece.length);
         stagedLength += piece.length;
         buffered = 0;

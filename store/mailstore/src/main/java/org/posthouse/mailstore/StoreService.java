@@ -267,7 +267,9 @@ public final class StoreService implements MailStore {
 
     @Override
     public Upload upload() {
-        return new StagingUpload(this);
+        Epoch epoch = enter();
+        return new StagingUpload(piece ->
+                stage(epoch, piece.stagedId(), piece.offset(), piece.bytes().bytes()));
     }
 
     @Override

@@ -73,7 +73,8 @@ class AllSettingsTest {
         "undelete-days, 1, 12",
         "client-host, a.test, 12",
         "catch-up-log-megabytes, 1, 14",
-        "hide-client-address, off, 15"
+        "hide-client-address, off, 15",
+        "grant-scope, virtual-server, 18"
     })
     void aChangeNeedsTheDeclaredLevel(String name, String value, int level) {
         assertThat(SettingCatalog.CLUSTER)

@@ -50,6 +50,20 @@ public final class ReadMarks {
         return new ReadMarks(new ByteReader(highest).number(), seen.build(), runs);
     }
 
+    /// For another node.
+    public void encode(ByteWriter out) {
+        out.number(highestModSeq).uids(seen).number(runs.size());
+        runs.forEach(run -> out.number(run.first).number(run.last).number(run.modSeq));
+    }
+
+    public static ReadMarks decode(ByteReader in) {
+        ReadMarks marks = new ReadMarks(in.number(), in.uids(), new ArrayList<>());
+        for (int left = in.count(); left > 0; left--) {
+            marks.runs.add(new Run(in.number(), in.number(), in.number()));
+        }
+        return marks;
+    }
+
     /// That of the latest marking; 0 if there was none.
     public long highestModSeq() {
         return highestModSeq;

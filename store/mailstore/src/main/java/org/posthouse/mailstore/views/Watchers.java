@@ -10,14 +10,18 @@ import java.util.function.LongConsumer;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.apply.Work;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.MailboxRow;
 
 /// Who is to be woken when entries are applied. Callbacks return at once.
 public final class Watchers {
     private static final Object ALL = new Object();
 
+    private static final Object REPLACED = new Object();
+
     private final Map<Object, List<Runnable>> watchers = new ConcurrentHashMap<>(); // by mailbox id or user, or ALL
     private final Set<String> changedUsers = ConcurrentHashMap.newKeySet();
     private final List<LongConsumer> ofRemovedBodies = new CopyOnWriteArrayList<>();
+    private final List<Consumer<MailboxRow>> ofRows = new CopyOnWriteArrayList<>();
 
     MailStore.Watch watchMailbox(long mailbox, Runnable changed) {
         return watch(mailbox, changed);
@@ -29,6 +33,15 @@ public final class Watchers {
 
     public MailStore.Watch watchAll(Runnable applied) {
         return watch(ALL, applied);
+    }
+
+    MailStore.Watch watchRows(Consumer<MailboxRow> touched, Runnable replaced) {
+        ofRows.add(touched);
+        MailStore.Watch whole = watch(REPLACED, replaced);
+        return () -> {
+            ofRows.remove(touched);
+            whole.close();
+        };
     }
 
     public MailStore.Watch watchRemovedBodies(LongConsumer removed) {
@@ -59,6 +72,7 @@ public final class Watchers {
             return;
         }
         work.mailboxes().forEach((id, row) -> {
+            ofRows.forEach(touched -> touched.accept(row));
             wake(id);
             wake(row.user);
             row.acl.entries().keySet().forEach(this::wake);

@@ -1,7 +1,9 @@
 package org.posthouse.mailstore.views;
 
+import java.util.function.Consumer;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.index.MailboxRow;
 
 /// Wakes watchers when entries were applied. Their callbacks must return at once.
 public class Watches {
@@ -22,6 +24,13 @@ public class Watches {
     /// @param user an address, [Mailbox#SHARED], [Mailbox#PUBLIC], or [Acl#ANYONE]
     public MailStore.Watch user(String user, Runnable changed) {
         return source.group().watchers().watchUser(source.stored(user), changed);
+    }
+
+    /// With the row of each mailbox that an entry touched. The row must not be kept.
+    ///
+    /// @param replaced called when everything may be different
+    public MailStore.Watch rows(Consumer<MailboxRow> touched, Runnable replaced) {
+        return source.group().watchers().watchRows(touched, replaced);
     }
 
     /// After each entry.

@@ -1,0 +1,21 @@
+package org.posthouse.sharing;
+
+import java.util.Map;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+
+/// A mailbox that others than its owner may see.
+///
+/// @param settings of a public folder, as in [PublicMetadata.Entries#values]
+record CatalogEntry(Mailbox mailbox, Map<String, String> settings) {
+    void encode(ByteWriter out) {
+        StoreCodec.mailbox(out, mailbox);
+        StoreCodec.texts(out, settings);
+    }
+
+    static CatalogEntry decode(ByteReader in) {
+        return new CatalogEntry(StoreCodec.mailbox(in, 0), Map.copyOf(Memos.texts(in)));
+    }
+}

@@ -1,0 +1,238 @@
+package org.posthouse.sharing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.index.MailboxRow;
+
+/// Tells other nodes what one virtual server shares, for one epoch. Each node keeps a poll open, which returns when a
+/// shared mailbox was touched. The next poll acknowledges the answer.
+///
+/// The thread that applies the log only notes mailbox ids. Pollers read those mailboxes again, so the cost follows
+/// what changed. Everything is read again when the directory changes, since users' names may have.
+final class CatalogFeed {
+    /// An answer says of each mailbox that its messages changed, that it is new or different, or that it is gone.
+    static final int TOUCHED = 0;
+
+    static final int PUT = 1;
+    static final int REMOVED = 2;
+
+    static final Duration POLL_MAX = Duration.ofSeconds(20);
+
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
+    private static final int REMOVED_MAX = 10_000;
+
+    private final String server;
+    private final ServerMap servers;
+    private final MailStore store;
+    private final Epoch epoch;
+    private final MailStore.Watch watch;
+    private final Set<Long> dirty = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Item> items = new ConcurrentHashMap<>(); // written under lock
+    private final AtomicBoolean replaced = new AtomicBoolean();
+    private final AtomicReference<CompletableFuture<Void>> signal = new AtomicReference<>(new CompletableFuture<>());
+    private volatile Set<String> teams = Set.of(); // by their stored names
+    private volatile boolean closed;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition acknowledged = lock.newCondition();
+    private final NavigableMap<Long, Item> byVersion = new TreeMap<>();
+    private final Map<Long, Long> followers = new HashMap<>(); // the version that each has
+    private long id = ThreadLocalRandom.current().nextLong();
+    private long version;
+    private long lastChange;
+    private int removed;
+    private Object directoryVersion;
+
+    /// @param touched the version of its last change of any kind
+    /// @param changed the version at which its entry last changed
+    private record Item(long mailboxId, long touched, long changed, Optional<CatalogEntry> entry) {}
+
+    CatalogFeed(String server, ServerMap servers, MailStore store, Epoch epoch) {
+        this.server = server;
+        this.servers = servers;
+        this.store = store;
+        this.epoch = epoch;
+        this.watch = store.watches().rows(this::touched, () -> {
+            replaced.set(true);
+            wake();
+        });
+    }
+
+    boolean isCurrent(Epoch now) {
+        return !closed && epoch.equals(now);
+    }
+
+    void close() {
+        closed = true;
+        watch.close();
+        wake();
+    }
+
+    private void touched(MailboxRow row) {
+        if (!row.acl.entries().isEmpty()
+                || Mailbox.communal(row.user)
+                || teams.contains(row.user)
+                || items.containsKey(row.id)) {
+            dirty.add(row.id);
+            wake();
+        }
+    }
+
+    private void wake() {
+        signal.getAndSet(new CompletableFuture<>()).complete(null);
+    }
+
+    /// The request is the follower's id, and the feed and version that it has. The answer is the feed, its version,
+    /// whether all entries follow, and the entries.
+    void poll(ByteReader in, ByteWriter out) {
+        long follower = in.fixed64();
+        long feed = in.fixed64();
+        long since = in.number();
+        long end = System.nanoTime() + POLL_MAX.toNanos();
+        for (boolean first = true; ; first = false) {
+            CompletableFuture<Void> next = signal.get();
+            lock.lock();
+            try {
+                if (first) {
+                    followers.put(follower, feed == id ? since : 0);
+                    acknowledged.signalAll();
+                }
+                refresh();
+                if (feed != id || version > since || System.nanoTime() - end > 0) {
+                    answer(feed != id, since, out);
+                    return;
+                }
+            } finally {
+                lock.unlock();
+            }
+            Void _ = next.copy()
+                    .completeOnTimeout(null, CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    private void answer(boolean whole, long known, ByteWriter out) {
+        long since = whole ? 0 : known;
+        out.fixed64(id).number(version).flag(whole);
+        StoreCodec.list(out, byVersion.tailMap(since, false).values(), (to, item) -> {
+            int state = item.entry.isEmpty() ? REMOVED : item.changed > since ? PUT : TOUCHED;
+            to.number(item.mailboxId).octet(state);
+            if (state == PUT) {
+                item.entry.orElseThrow().encode(to);
+            }
+        });
+    }
+
+    /// Waits until every follower has all changes of entries so far, so that a grant shows everywhere once it is
+    /// answered. A follower that takes over a second is not waited for again until it polls.
+    void publish() {
+        lock.lock();
+        try {
+            long before = lastChange;
+            refresh();
+            if (lastChange != before) {
+                wake();
+            }
+            long wanted = lastChange;
+            long left = Patience.BRIEF.toNanos();
+            while (left > 0 && followers.values().stream().anyMatch(has -> has < wanted)) {
+                left = acknowledged.awaitNanos(left);
+            }
+            followers.values().removeIf(has -> has < wanted);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (StoreException _) {
+            // The change is committed, and the next owner's feed has it.
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void refresh() {
+        if (!isCurrent(store.enter())) {
+            throw new StoreException(StoreException.Kind.NOT_OPEN, "the owner of " + server + " has changed");
+        }
+        Object directory = servers.directoryVersion();
+        boolean all = replaced.getAndSet(false);
+        if (all || directory != directoryVersion) {
+            readAll(all);
+            directoryVersion = directory;
+        }
+        for (long mailboxId : List.copyOf(dirty)) {
+            dirty.remove(mailboxId);
+            read(mailboxId, true);
+        }
+        if (removed > REMOVED_MAX) { // followers start over with a new feed id
+            items.values().removeIf(item -> item.entry.isEmpty());
+            byVersion.values().removeIf(item -> item.entry.isEmpty());
+            removed = 0;
+            id++;
+        }
+    }
+
+    private void readAll(boolean touched) {
+        List<String> owners = new ArrayList<>(servers.teams(server));
+        teams = owners.stream().map(store.source()::stored).collect(Collectors.toUnmodifiableSet());
+        owners.addAll(List.of(Mailbox.SHARED, Mailbox.PUBLIC));
+        Set<Long> ids = new HashSet<>(items.keySet());
+        ids.addAll(store.metadata().granting());
+        owners.forEach(owner -> store.mailboxes(owner).forEach(mailbox -> ids.add(mailbox.id())));
+        ids.forEach(mailboxId -> read(mailboxId, touched));
+    }
+
+    private void read(long mailboxId, boolean touched) {
+        Optional<CatalogEntry> entry =
+                store.mailbox(mailboxId).filter(this::isShared).map(this::entry);
+        Item before = items.get(mailboxId);
+        boolean changed = !entry.equals(before == null ? Optional.empty() : before.entry);
+        if (!changed && (!touched || entry.isEmpty())) {
+            return;
+        }
+        version++;
+        if (before != null) {
+            byVersion.remove(before.touched);
+        }
+        Item item = new Item(mailboxId, version, changed ? version : before.changed, entry);
+        items.put(mailboxId, item);
+        byVersion.put(version, item);
+        lastChange = changed ? version : lastChange;
+        removed += entry.isEmpty() ? 1 : 0;
+    }
+
+    private boolean isShared(Mailbox mailbox) {
+        return Mailbox.communal(mailbox.user())
+                || teams.contains(store.source().stored(mailbox.user()))
+                || mailbox.acl().entries().keySet().stream().anyMatch(named -> !named.equals(mailbox.user()));
+    }
+
+    private CatalogEntry entry(Mailbox mailbox) {
+        Optional<PublicMetadata.Entries> settings =
+                mailbox.isPublic() ? store.metadata().ofPublicFolders().of(mailbox.id()) : Optional.empty();
+        return new CatalogEntry(
+                mailbox, settings.map(PublicMetadata.Entries::values).orElse(Map.of()));
+    }
+}

@@ -1,0 +1,102 @@
+package org.posthouse.sharing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps this node's [ShareCatalog] of one virtual server current, and wakes those who watch its mailboxes.
+final class CatalogFollower {
+    private static final Duration RETRY_AFTER = Duration.ofMillis(100);
+    private static final Logger LOG = LoggerFactory.getLogger(CatalogFollower.class);
+
+    private final PeerServer server;
+    private final RemoteWatchers watchers;
+    private final Runnable foldersChanged;
+    private final long id = ThreadLocalRandom.current().nextLong();
+    private final CompletableFuture<Void> loaded =
+            new CompletableFuture<Void>().completeOnTimeout(null, Patience.BRIEF.toMillis(), TimeUnit.MILLISECONDS);
+    private volatile ShareCatalog catalog = new ShareCatalog();
+    private long feed;
+    private long version;
+
+    /// @param foldersChanged called after a public folder was added, changed or removed
+    CatalogFollower(PeerServer server, RemoteWatchers watchers, Runnable foldersChanged) {
+        this.server = server;
+        this.watchers = watchers;
+        this.foldersChanged = foldersChanged;
+    }
+
+    /// Waits only in the first second after this node has learned of the server.
+    ShareCatalog catalog() {
+        Void _ = loaded.join();
+        return catalog;
+    }
+
+    void run() {
+        while (!server.isClosed()) {
+            try {
+                apply(server.poll(new ByteWriter().fixed64(id).fixed64(feed).number(version)));
+            } catch (StoreException e) {
+                LOG.debug("Cannot follow what {} shares, will retry: {}", server.name(), e.getMessage());
+                LockSupport.parkNanos(RETRY_AFTER.toNanos());
+            }
+        }
+    }
+
+    private void apply(ByteReader in) {
+        feed = in.fixed64();
+        version = in.number();
+        boolean whole = in.flag();
+        ShareCatalog next = whole ? new ShareCatalog() : catalog;
+        List<CatalogEntry> concerned = new ArrayList<>(whole ? catalog.all() : List.of());
+        boolean folders = whole;
+        for (int left = in.count(); left > 0; left--) {
+            long mailboxId = in.number();
+            int state = in.octet();
+            int first = concerned.size();
+            next.get(mailboxId).ifPresent(concerned::add);
+            if (state == CatalogFeed.PUT) {
+                concerned.add(CatalogEntry.decode(in));
+                next.put(concerned.getLast());
+            } else if (state == CatalogFeed.REMOVED) {
+                next.remove(mailboxId);
+            }
+            folders |= state != CatalogFeed.TOUCHED
+                    && concerned.size() > first
+                    && concerned.getLast().mailbox().isPublic();
+        }
+        catalog = next;
+        if (folders) {
+            foldersChanged.run();
+        }
+        loaded.complete(null);
+        wake(concerned);
+    }
+
+    /// Watchers may have missed something while the server did not answer.
+    void wakeAll() {
+        wake(catalog.all());
+    }
+
+    private void wake(Collection<CatalogEntry> entries) {
+        Set<Object> keys = new HashSet<>();
+        for (CatalogEntry entry : entries) {
+            keys.add(server.tag() | entry.mailbox().id());
+            keys.add(entry.mailbox().user());
+            keys.addAll(entry.mailbox().acl().entries().keySet());
+        }
+        keys.forEach(watchers::wake);
+    }
+}

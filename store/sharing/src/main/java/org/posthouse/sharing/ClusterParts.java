@@ -1,0 +1,205 @@
+package org.posthouse.sharing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.posthouse.mailstore.Annotation;
+import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.KeptBody;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Metadata;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.Usage;
+import org.posthouse.mailstore.UserData;
+import org.posthouse.mailstore.derived.Summaries;
+import org.posthouse.mailstore.index.ReadMarks;
+import org.posthouse.mailstore.views.Watches;
+
+/// The parts of a [ClusterStore]. Each passes a call on to the server that has the mailbox, body or user.
+final class ClusterParts {
+    private ClusterParts() {}
+
+    /// Body ids by the tag of their server, each list in the given order.
+    private static Map<Long, List<Long>> byServer(long[] ids) {
+        return LongStream.of(ids).boxed().collect(Collectors.groupingBy(ClusterParts::tag));
+    }
+
+    private static long tag(long id) {
+        return id & ~PeerServer.ID_MASK;
+    }
+
+    private static boolean onOneServer(long[] ids) {
+        for (long id : ids) {
+            if (tag(id) != tag(ids[0])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static long[] array(List<Long> ids) {
+        return ids.stream().mapToLong(Long::longValue).toArray();
+    }
+
+    static final class OfBodies extends Bodies {
+        private final ClusterStore store;
+
+        OfBodies(ClusterStore store) {
+            super(store.source());
+            this.store = store;
+        }
+
+        @Override
+        public MailStore.Body open(long bodyId) {
+            return store.at(bodyId).bodies().open(bodyId);
+        }
+
+        @Override
+        public LongFunction<MailStore.Body> opener(long[] bodyIds) {
+            if (onOneServer(bodyIds)) {
+                return store.at(bodyIds.length == 0 ? 0 : bodyIds[0]).bodies().opener(bodyIds);
+            }
+            Map<Long, LongFunction<MailStore.Body>> openers = new HashMap<>();
+            byServer(bodyIds).forEach((tag, ids) -> openers.put(tag, opener(array(ids))));
+            return bodyId -> openers.get(tag(bodyId)).apply(bodyId);
+        }
+
+        /// Of the server of `afterBodyId`.
+        @Override
+        public List<KeptBody> kept(long afterBodyId, long lastBodyId, int max) {
+            return store.at(afterBodyId).bodies().kept(afterBodyId, lastBodyId, max);
+        }
+
+        @Override
+        public Optional<KeptBody> find(long bodyId) {
+            return store.at(bodyId).bodies().find(bodyId);
+        }
+    }
+
+    static final class OfSummaries extends Summaries {
+        private final ClusterStore store;
+
+        OfSummaries(ClusterStore store) {
+            super(store.source());
+            this.store = store;
+        }
+
+        @Override
+        public byte[][] get(long[] bodyIds) {
+            if (onOneServer(bodyIds)) {
+                return store.at(bodyIds.length == 0 ? 0 : bodyIds[0])
+                        .summaries()
+                        .get(bodyIds);
+            }
+            Map<Long, byte[]> found = new HashMap<>();
+            for (List<Long> ids : byServer(bodyIds).values()) {
+                byte[][] some = get(array(ids));
+                for (int i = 0; i < some.length; i++) {
+                    found.put(ids.get(i), some[i]);
+                }
+            }
+            return LongStream.of(bodyIds).mapToObj(found::get).toArray(byte[][]::new);
+        }
+
+        @Override
+        public void keep(SortedMap<Long, byte[]> made) {
+            for (SortedMap<Long, byte[]> rest = made; !rest.isEmpty(); ) {
+                long beyond = rest.firstKey() | PeerServer.ID_MASK;
+                store.at(beyond).summaries().keep(rest.headMap(beyond));
+                rest = made.tailMap(beyond);
+            }
+        }
+    }
+
+    /// [#accessVersion] covers this server only, so rights to another server's mailbox are looked up each time.
+    static final class OfMetadata extends Metadata {
+        private final ClusterStore store;
+        private final FolderTrees trees;
+        private final MailStore own;
+
+        OfMetadata(ClusterStore store, FolderTrees trees, MailStore own) {
+            super(store.source());
+            this.store = store;
+            this.trees = trees;
+            this.own = own;
+        }
+
+        @Override
+        public List<Annotation> annotations(long mailboxId, String user) {
+            return store.at(mailboxId).metadata().annotations(mailboxId, user);
+        }
+
+        @Override
+        public PublicMetadata ofPublicFolders() {
+            return trees.publicMetadata(own);
+        }
+
+        @Override
+        public ReadMarks marks(long mailboxId, String reader) {
+            return store.at(mailboxId).metadata().marks(mailboxId, reader);
+        }
+
+        @Override
+        public long accessVersion() {
+            return own.metadata().accessVersion();
+        }
+
+        @Override
+        public boolean takesKeywords(long mailboxId) {
+            return store.at(mailboxId).metadata().takesKeywords(mailboxId);
+        }
+    }
+
+    static final class OfUsers extends UserData {
+        private final ClusterStore store;
+
+        OfUsers(ClusterStore store) {
+            super(store.source());
+            this.store = store;
+        }
+
+        @Override
+        public Usage usage(String user) {
+            return store.at(store.server(user)).users().usage(user);
+        }
+
+        @Override
+        public Optional<byte[]> urlKey(long mailboxId, String user) {
+            return store.at(mailboxId).users().urlKey(mailboxId, user);
+        }
+    }
+
+    /// Of other servers, only shared mailboxes can be watched.
+    static final class OfWatches extends Watches {
+        private final ClusterStore store;
+        private final RemoteWatchers remote;
+
+        OfWatches(ClusterStore store, RemoteWatchers remote) {
+            super(store.source());
+            this.store = store;
+            this.remote = remote;
+        }
+
+        @Override
+        public MailStore.Watch mailbox(long mailboxId, Runnable changed) {
+            return tag(mailboxId) == 0
+                    ? store.at(0).watches().mailbox(mailboxId, changed)
+                    : remote.watch(mailboxId, changed);
+        }
+
+        @Override
+        public MailStore.Watch user(String user, Runnable changed) {
+            MailStore.Watch here = store.at(0).watches().user(user, changed);
+            MailStore.Watch elsewhere = remote.watch(user, changed);
+            return () -> {
+                here.close();
+                elsewhere.close();
+            };
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package org.posthouse.sharing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.ForwardingStore;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MailboxStatus;
+import org.posthouse.mailstore.Metadata;
+import org.posthouse.mailstore.UserData;
+import org.posthouse.mailstore.derived.Summaries;
+import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.views.Changes;
+import org.posthouse.mailstore.views.MailboxView;
+import org.posthouse.mailstore.views.Watches;
+
+/// One virtual server's store together with all others. Other servers' mailboxes and bodies have *transient ids*, which
+/// are valid in this process only and must never be stored or put into a token.
+///
+/// Lists of other servers' mailboxes come from their [ShareCatalog]s and never wait. Everything else goes to the server
+/// that has the mailbox: for a user the one that the directory names, for a public or shared folder the one that lists
+/// it. Reads of this server count after [#confirm] as usual.
+final class ClusterStore extends ForwardingStore {
+    private final ClusterStores stores;
+    private final String home;
+    private final MailStore own;
+    private final String user;
+    private final FolderTrees trees;
+
+    /// @param user whose session it is; `""` for nobody's
+    ClusterStore(ClusterStores stores, String home, MailStore own, String user) {
+        super(own);
+        this.stores = stores;
+        this.home = home;
+        this.own = own;
+        this.user = user;
+        this.trees = stores.trees(home);
+    }
+
+    @Override
+    public MailStore of(String reader) {
+        return new ClusterStore(stores, home, own.of(reader), reader);
+    }
+
+    // ---- where things are
+
+    /// The server of a mailbox or body; empty for this one.
+    Optional<PeerServer> server(long id) {
+        return id <= PeerServer.ID_MASK ? Optional.empty() : Optional.of(stores.remote(id));
+    }
+
+    /// The session's own user stays here, so that the session learns of a move from its store.
+    Optional<PeerServer> server(String owner) {
+        return owner.equals(user)
+                ? Optional.empty()
+                : stores.servers()
+                        .serverOf(owner)
+                        .filter(name -> !name.equals(home))
+                        .map(stores::remote);
+    }
+
+    /// @return empty for a name below a top-level folder that no server has
+    Optional<FolderTrees.Location> locate(String owner, String name) {
+        return Mailbox.communal(owner)
+                ? trees.locate(own, owner, name)
+                : Optional.of(new FolderTrees.Location(server(owner), name));
+    }
+
+    /// A new top-level shared folder is made where its creator administers such folders, here if possible.
+    FolderTrees.Location locateNew(String owner, String name) {
+        return locate(owner, name).orElseGet(() -> {
+            List<String> administered =
+                    owner.equals(Mailbox.SHARED) ? stores.servers().administered(user) : List.of();
+            Optional<String> elsewhere = administered.stream().findFirst().filter(_ -> !administered.contains(home));
+            return new FolderTrees.Location(elsewhere.map(stores::remote), name);
+        });
+    }
+
+    MailStore at(Optional<PeerServer> server) {
+        return server.<MailStore>map(stores::tagged).orElse(own);
+    }
+
+    MailStore at(long id) {
+        return id <= PeerServer.ID_MASK ? own : stores.tagged(stores.remote(id));
+    }
+
+    // ---- mailboxes
+
+    /// Another server's mailbox as this server's users see it.
+    private Mailbox shown(PeerServer server, Mailbox mailbox) {
+        String name = Mailbox.communal(mailbox.user())
+                ? trees.shown(own, server, mailbox.user(), mailbox.name())
+                : mailbox.name();
+        return stores.foreign(StoreCodec.changed(mailbox, server.tag() | mailbox.id(), name, mailbox.acl()));
+    }
+
+    private Mailbox shown(Optional<PeerServer> server, Mailbox mailbox) {
+        return server.map(remote -> shown(remote, mailbox)).orElse(mailbox);
+    }
+
+    @Override
+    public List<Mailbox> mailboxes(String owner) {
+        if (!Mailbox.communal(owner)) {
+            Optional<PeerServer> server = server(owner);
+            return server.isEmpty()
+                    ? own.mailboxes(owner)
+                    : at(server).mailboxes(owner).stream()
+                            .map(mailbox -> shown(server, mailbox))
+                            .toList();
+        }
+        List<Mailbox> all = new ArrayList<>(own.mailboxes(owner));
+        for (PeerServer server : stores.others(home)) {
+            server.catalog().of(owner).values().forEach(entry -> all.add(shown(server, entry.mailbox())));
+        }
+        all.sort(Comparator.comparing(Mailbox::name));
+        return all;
+    }
+
+    @Override
+    public Optional<Mailbox> mailbox(String owner, String name) {
+        return locate(owner, name)
+                .flatMap(where ->
+                        at(where.server()).mailbox(owner, where.name()).map(found -> shown(where.server(), found)));
+    }
+
+    @Override
+    public Optional<Mailbox> mailbox(long mailboxId) {
+        return at(mailboxId).mailbox(mailboxId).map(found -> shown(server(mailboxId), found));
+    }
+
+    @Override
+    public List<Mailbox> grantedTo(String grantee) {
+        List<Mailbox> all = new ArrayList<>(own.grantedTo(grantee));
+        for (PeerServer server : stores.others(home)) {
+            for (Mailbox listed : server.catalog().grantedTo(grantee)) {
+                if (holds(server, listed.user())) {
+                    all.add(shown(server, listed));
+                }
+            }
+        }
+        return all;
+    }
+
+    /// A user who has moved or was removed may still be in a catalog.
+    private boolean holds(PeerServer server, String owner) {
+        return Mailbox.communal(owner) || stores.servers().serverOf(owner).equals(Optional.of(server.name()));
+    }
+
+    // ---- messages
+
+    @Override
+    public MailboxStatus status(long mailboxId) {
+        return at(mailboxId).status(mailboxId);
+    }
+
+    @Override
+    public long deletedBytes(long mailboxId) {
+        return at(mailboxId).deletedBytes(mailboxId);
+    }
+
+    @Override
+    public MailboxView view(long mailboxId) {
+        return at(mailboxId).view(mailboxId);
+    }
+
+    @Override
+    public Changes changes(long mailboxId, long afterModSeq) {
+        return at(mailboxId).changes(mailboxId, afterModSeq);
+    }
+
+    @Override
+    public UidSet expunged(long mailboxId, long afterModSeq) {
+        return at(mailboxId).expunged(mailboxId, afterModSeq);
+    }
+
+    @Override
+    public Optional<MessageRow> message(long mailboxId, long uid) {
+        return at(mailboxId).message(mailboxId, uid);
+    }
+
+    @Override
+    public List<MessageRow> messages(long mailboxId, UidSet uids) {
+        return at(mailboxId).messages(mailboxId, uids);
+    }
+
+    // ---- changes
+
+    @Override
+    @SuppressWarnings("unchecked")
+    // Justification: a routed action is of the same kind, so its result has the same type.
+    public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+        ActionRouter.Routed routed = new ActionRouter(this).route(action);
+        R result = (R) at(routed.server()).execute(command, routed.action(), deadline);
+        if (routed.server().isEmpty() && action instanceof Action.OfMailboxes<?>) {
+            stores.publish(home);
+        }
+        return result;
+    }
+
+    /// A command is recorded where it took effect. A server that does not answer is passed over: if it has the record,
+    /// it answers the repeated command from it.
+    @Override
+    public Optional<Object> recorded(CommandId command) {
+        return own.recorded(command).or(() -> stores.others(home).stream()
+                .filter(server -> !server.catalog().isEmpty())
+                .flatMap(
+                        server -> Patience.briefly(
+                                () -> stores.tagged(server).recorded(command).orElse(null))
+                                .stream())
+                .findFirst());
+    }
+
+    // ---- parts
+
+    @Override
+    public Bodies bodies() {
+        return new ClusterParts.OfBodies(this);
+    }
+
+    @Override
+    public Summaries summaries() {
+        return new ClusterParts.OfSummaries(this);
+    }
+
+    @Override
+    public Metadata metadata() {
+        return new ClusterParts.OfMetadata(this, trees, own);
+    }
+
+    @Override
+    public UserData users() {
+        return new ClusterParts.OfUsers(this);
+    }
+
+    @Override
+    public Watches watches() {
+        return new ClusterParts.OfWatches(this, stores.watchers());
+    }
+}

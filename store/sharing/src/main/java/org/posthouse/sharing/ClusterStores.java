@@ -1,0 +1,193 @@
+package org.posthouse.sharing;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.posthouse.link.LinkService;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+
+/// A node's way to the mail of all virtual servers, and its answers to other nodes. A cluster with one virtual server
+/// runs none of it.
+public final class ClusterStores implements AutoCloseable {
+    /// Of the link service.
+    public static final String KIND = "store";
+
+    private static final int TAGS = (1 << 15) - 1;
+
+    private final ServerMap servers;
+    private final StoreCallService service;
+    private final RemoteWatchers watchers = new RemoteWatchers();
+    private final RemoteCache cache = new RemoteCache();
+    private final AtomicLong foldersVersion = new AtomicLong();
+    private final Map<String, FolderTrees> trees = new ConcurrentHashMap<>();
+    private volatile List<PeerServer> remotes = List.of(); // by name; written under this
+    private int tagsGiven; // under this
+    private boolean closed; // under this
+
+    /// What a server's owner does for a call. It must bear repeating, since a call is retried across a failover. Its
+    /// answer goes out once the owner's gate has confirmed it; a [StoreException] reaches the caller.
+    @FunctionalInterface
+    public interface Handler {
+        void answer(MailStore store, ByteReader arguments, ByteWriter result) throws IOException;
+    }
+
+    public ClusterStores(ServerMap servers) {
+        this.servers = servers;
+        this.service = new StoreCallService(servers);
+    }
+
+    /// To be offered to nodes as [#KIND].
+    public LinkService service() {
+        return service;
+    }
+
+    /// Follows the servers that there are now. To be called when the cluster's image has changed; returns at once.
+    public synchronized void follow() {
+        service.review();
+        SortedSet<String> names = closed || servers.names().size() < 2 ? new TreeSet<>() : servers.names();
+        List<PeerServer> before = remotes;
+        remotes = names.stream()
+                .map(name -> find(before, name).orElseGet(() -> start(name)))
+                .toList();
+        before.stream().filter(server -> !remotes.contains(server)).forEach(PeerServer::close);
+        if (!before.equals(remotes)) {
+            foldersVersion.incrementAndGet();
+            trees.keySet().retainAll(names);
+        }
+    }
+
+    private PeerServer start(String name) {
+        long tag = (long) (1 + tagsGiven++ % TAGS) << PeerServer.TAG_SHIFT;
+        PeerServer server = new PeerServer(name, tag, servers, service, watchers, foldersVersion::incrementAndGet);
+        server.start();
+        return server;
+    }
+
+    private static Optional<PeerServer> find(List<PeerServer> among, String name) {
+        return among.stream()
+                .filter(server -> server.name().equals(name) && !server.isClosed())
+                .findFirst();
+    }
+
+    /// A server's store together with all others, see [ClusterStore]. Call [MailStore#of] on it for a user's session.
+    public MailStore view(String home, MailStore homeStore) {
+        return new ClusterStore(this, home, homeStore, "");
+    }
+
+    /// Another server's store, with its own ids. It has no watches, and public folders' settings are only in a [#view].
+    public MailStore store(String server) {
+        return new RemoteStore(remote(server), cache, 0);
+    }
+
+    /// Offers a topic for [#ask].
+    ///
+    /// @param byServer the handler for a virtual server that this node owns
+    public void register(String topic, Function<String, Handler> byServer) {
+        service.register(topic, byServer);
+    }
+
+    /// Calls a topic's handler on a server's owner, with the usual [Patience].
+    public ByteReader ask(String server, String topic, ByteWriter arguments) {
+        return remote(server).call(topic, arguments);
+    }
+
+    /// Whether a view's id is that of another server's mailbox or body.
+    public static boolean isRemote(long id) {
+        return id > PeerServer.ID_MASK;
+    }
+
+    /// The server of such an id.
+    public String serverOf(long transientId) {
+        return remote(transientId).name();
+    }
+
+    /// A mailbox' or body's id as its own server has it.
+    public static long nativeId(long id) {
+        return id & PeerServer.ID_MASK;
+    }
+
+    /// The id that a view has for what another server calls `nativeId`.
+    public long transientId(String server, long nativeId) {
+        return remote(server).tag() | nativeId;
+    }
+
+    /// A server's mailbox with the grants that count for a user, who may be on another server.
+    public Mailbox seenBy(String user, String server, Mailbox mailbox) {
+        return servers.serverOf(user).filter(own -> !own.equals(server)).isPresent() ? foreign(mailbox) : mailbox;
+    }
+
+    Mailbox foreign(Mailbox mailbox) {
+        return servers.grantsReachCluster()
+                ? mailbox
+                : StoreCodec.changed(
+                        mailbox, mailbox.id(), mailbox.name(), mailbox.acl().forOutsiders());
+    }
+
+    /// Waits, a second at most, until all nodes list what an owned server shares now.
+    public void publish(String server) {
+        service.publish(server);
+    }
+
+    PeerServer remote(String name) {
+        return find(remotes, name)
+                .or(() -> {
+                    follow();
+                    return find(remotes, name);
+                })
+                .orElseThrow(() -> Patience.exhausted(name, "there is no such virtual server", false));
+    }
+
+    /// The server of a transient id.
+    PeerServer remote(long id) {
+        for (PeerServer server : remotes) {
+            if (server.tag() == (id & ~PeerServer.ID_MASK)) {
+                return server;
+            }
+        }
+        throw PeerServer.replaced();
+    }
+
+    /// By name.
+    List<PeerServer> others(String home) {
+        if (remotes.stream().anyMatch(PeerServer::isClosed)) {
+            follow();
+        }
+        return remotes.stream().filter(server -> !server.name().equals(home)).toList();
+    }
+
+    /// With transient ids.
+    RemoteStore tagged(PeerServer server) {
+        return new RemoteStore(server, cache, server.tag());
+    }
+
+    FolderTrees trees(String home) {
+        return trees.computeIfAbsent(home, _ -> new FolderTrees(this, home));
+    }
+
+    long foldersVersion() {
+        return foldersVersion.get();
+    }
+
+    ServerMap servers() {
+        return servers;
+    }
+
+    RemoteWatchers watchers() {
+        return watchers;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        follow();
+    }
+}

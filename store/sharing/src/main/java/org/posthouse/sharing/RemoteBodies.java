@@ -1,0 +1,165 @@
+package org.posthouse.sharing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.posthouse.mail.BlockInput;
+import org.posthouse.mailstore.Bodies;
+import org.posthouse.mailstore.KeptBody;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+
+/// The bodies of another server. Opening fetches the head of a body, which for most is all of it; the rest comes in
+/// parts as it is read.
+final class RemoteBodies extends Bodies {
+    private static final int HEAD_BYTES = 64 << 10;
+    private static final int BATCH_BYTES = 1 << 20;
+    private static final int PART_BYTES = 1 << 20;
+    private static final int BATCH_BODIES_MAX = 256;
+
+    private final RemoteStore store;
+
+    private record Head(long length, ByteBuffer bytes) {}
+
+    RemoteBodies(RemoteStore store) {
+        super(store.source());
+        this.store = store;
+    }
+
+    @Override
+    public MailStore.Body open(long bodyId) {
+        return opener(new long[] {bodyId}).apply(bodyId);
+    }
+
+    /// Fetches the heads of those that follow too.
+    @Override
+    public LongFunction<MailStore.Body> opener(long[] bodyIds) {
+        Map<Long, Head> fetched = new HashMap<>();
+        return bodyId -> {
+            if (!fetched.containsKey(bodyId)) {
+                List<Long> wanted = LongStream.concat(
+                                LongStream.of(bodyId), LongStream.of(bodyIds).dropWhile(id -> id != bodyId))
+                        .distinct()
+                        .limit(BATCH_BODIES_MAX)
+                        .boxed()
+                        .toList();
+                ByteWriter request = new ByteWriter();
+                StoreCodec.list(request, wanted, (to, id) -> to.number(id & PeerServer.ID_MASK));
+                ByteReader in = store.call(StoreCall.BODY_HEADS, request);
+                fetched.clear();
+                for (int i = 0; !in.atEnd(); i++) {
+                    fetched.put(wanted.get(i), new Head(in.number(), ByteBuffer.wrap(in.blob())));
+                }
+            }
+            return new Open(bodyId, fetched.get(bodyId));
+        };
+    }
+
+    /// Answers for the first body, and for as many more as fit and can be read.
+    static void serveHeads(MailStore store, ByteReader in, ByteWriter out) throws IOException {
+        long[] ids = StoreCodec.ids(in);
+        LongFunction<MailStore.Body> bodies = store.bodies().opener(ids);
+        for (int i = 0; i < ids.length && out.length() < BATCH_BYTES; i++) {
+            try (MailStore.Body body = bodies.apply(ids[i])) {
+                byte[] head = body.stream(0, HEAD_BYTES).readAllBytes();
+                out.number(body.length()).blob(head);
+            } catch (StoreException e) {
+                if (i == 0) {
+                    throw e;
+                }
+                return;
+            }
+        }
+    }
+
+    static void servePart(MailStore store, ByteReader in, ByteWriter out) throws IOException {
+        try (MailStore.Body body = store.bodies().open(in.number())) {
+            out.blob(body.stream(in.number(), PART_BYTES).readAllBytes());
+        }
+    }
+
+    @Override
+    public List<KeptBody> kept(long afterBodyId, long lastBodyId, int max) {
+        long last = Math.min(lastBodyId - store.tag(), PeerServer.ID_MASK);
+        ByteReader in = store.call(
+                StoreCall.BODIES_KEPT, RemoteStore.id(afterBodyId).number(last).number(max));
+        return StoreCodec.list(in, from -> StoreCodec.kept(from, store.tag()));
+    }
+
+    @Override
+    public Optional<KeptBody> find(long bodyId) {
+        return kept(bodyId - 1, bodyId, 1).stream().findFirst();
+    }
+
+    private final class Open implements MailStore.Body {
+        private final long bodyId;
+        private final long length;
+        private long partOffset;
+        private ByteBuffer part;
+
+        Open(long bodyId, Head head) {
+            this.bodyId = bodyId;
+            this.length = head.length;
+            this.part = head.bytes;
+        }
+
+        @Override
+        public long length() {
+            return length;
+        }
+
+        @Override
+        public int read(long offset, byte[] into, int at, int wanted) {
+            int total = Math.clamp(length - offset, 0, wanted);
+            for (int done = 0; done < total; ) {
+                long next = offset + done;
+                if (next < partOffset || next >= partOffset + part.limit()) {
+                    fetch(next);
+                }
+                int some = (int) Math.min(total - done, partOffset + part.limit() - next);
+                part.get((int) (next - partOffset), into, at + done, some);
+                done += some;
+            }
+            return total;
+        }
+
+        private void fetch(long offset) {
+            part = ByteBuffer.wrap(
+                    store.call(StoreCall.BODY_PART, RemoteStore.id(bodyId).number(offset))
+                            .blob());
+            partOffset = offset;
+            if (part.limit() == 0) {
+                throw new StoreException(StoreException.Kind.CORRUPT, "the message is truncated");
+            }
+        }
+
+        @Override
+        public InputStream stream(long offset, long count) {
+            long end = offset + Math.min(count, length - offset);
+            return new BlockInput() {
+                private long next = offset;
+
+                @Override
+                public int read(byte[] into, int at, int wanted) {
+                    if (next >= end) {
+                        return wanted == 0 ? 0 : -1;
+                    }
+                    int taken = Open.this.read(next, into, at, (int) Math.min(wanted, end - next));
+                    next += taken;
+                    return taken;
+                }
+            };
+        }
+
+        @Override
+        public void close() {}
+    }
+}
