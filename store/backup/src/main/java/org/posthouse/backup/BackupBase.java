@@ -73,6 +73,14 @@ final class BackupBase {
                 .toList();
     }
 
+    /// An account on each server of the newest point, for what has moved since.
+    List<Point.Ref> everywhere(String user) {
+        return parent.stream()
+                .flatMap(point -> point.servers().values().stream())
+                .flatMap(server -> Stream.ofNullable(server.accounts().get(user)))
+                .toList();
+    }
+
     Set<String> failedRuns() {
         return failedRuns.keySet();
     }

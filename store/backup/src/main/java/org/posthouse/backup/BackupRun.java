@@ -106,7 +106,13 @@ final class BackupRun implements Closeable {
             StoreSnapshot store = snapshots.of(group);
             servers.put(
                     group,
-                    new ServerBackup(this, group, Point.lineage(cluster.image(), store.header()), store).write());
+                    new ServerBackup(
+                                    this,
+                                    group,
+                                    Point.lineage(cluster.image(), store.header()),
+                                    store,
+                                    new Residents(cluster.image(), group))
+                            .write());
             snapshots.release(group);
         }
         flush(); // The configuration changes each time, and would make garbage of a pack that it shared.

@@ -1,12 +1,15 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.apache.commons.io.function.IOFunction;
 import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
@@ -68,8 +71,10 @@ final class ClusterRestore {
             configuration.server(group);
         }
         configuration.registry(IMPORT_JOBS.negate()); // first, so that no user is without their second factor
-        configuration.directory(saved.image().directory(), occupied);
-        for (String group : point.servers().keySet()) {
+        configuration.directory(occupied ? atPresentHomes() : saved.image().directory(), occupied);
+        for (String group : occupied
+                ? host.newest().virtualServers().keySet()
+                : point.servers().keySet()) {
             mail(group, "", resumed);
         }
         configuration.registry(IMPORT_JOBS);
@@ -96,10 +101,29 @@ final class ClusterRestore {
         return job.summary("");
     }
 
+    /// The saved directory, with users and folders where they have moved since: their later mail is there.
+    private DirectoryImage atPresentHomes() throws IOException {
+        ClusterImage image = host.newest();
+        Map<String, DirectoryImage.User> present = Restoring.users(image);
+        DirectoryImage rows = saved.image().directory();
+        SortedMap<String, DirectoryImage.User> users = new TreeMap<>(rows.users());
+        users.replaceAll(
+                (_, user) -> user.on(present.getOrDefault(user.storedAs(), user).virtualServer()));
+        SortedMap<String, DirectoryImage.Removed> removed = new TreeMap<>(rows.removed());
+        removed.replaceAll(
+                (name, each) -> each.on(present.getOrDefault(name, each.user()).virtualServer()));
+        SortedMap<String, DirectoryImage.Alias> aliases = new TreeMap<>(rows.aliases());
+        aliases.replaceAll((address, alias) -> {
+            DirectoryImage.Alias now = image.directory().aliases().getOrDefault(address, alias);
+            return alias.folderHome().isPresent() && now.folderHome().isPresent() ? now : alias;
+        });
+        return rows.users(users).removed(removed).aliases(aliases);
+    }
+
     String server(String name, BackupRequest.Place place) throws IOException {
         ClusterImage image = host.newest();
         String group = (image.named().virtualServers().containsKey(name) ? image : saved.image()).storageGroup(name);
-        if (!point.servers().containsKey(group)) {
+        if (!point.servers().containsKey(group) && !image.virtualServers().containsKey(group)) {
             throw new IOException(point.id() + " has no virtual server '" + name + "', but "
                     + saved.image().named().virtualServers().keySet());
         }
@@ -121,6 +145,7 @@ final class ClusterRestore {
             configuration.directory(new DirectoryImage(new TreeMap<>(), users, new TreeMap<>()), true);
             place = BackupRequest.Place.IN_PLACE;
         }
+        noteMovedAway(image, group);
         if (place == BackupRequest.Place.MISSING) {
             missing(group);
             return job.summary("");
@@ -128,6 +153,19 @@ final class ClusterRestore {
         String below = Restoring.below(place, hasMail(job.live().of(group)), point.id());
         mail(group, below, false);
         return job.summary(below);
+    }
+
+    private void noteMovedAway(ClusterImage image, String group) {
+        Map<String, DirectoryImage.User> present = Restoring.users(image);
+        long moved = Restoring.users(saved.image()).values().stream()
+                .filter(user -> user.virtualServer().equals(group))
+                .filter(user -> !present.getOrDefault(user.storedAs(), user)
+                        .virtualServer()
+                        .equals(group))
+                .count();
+        if (moved > 0) {
+            job.report().notes.add("Users left out because they have moved to another virtual server: " + moved + ".");
+        }
     }
 
     private static boolean hasMail(StoreSnapshot store) throws IOException {
@@ -139,64 +177,113 @@ final class ClusterRestore {
         return false;
     }
 
-    /// The saved accounts that the virtual server still has.
-    private List<String> accounts(ClusterImage image, String group) {
+    /// The saved users whom a virtual server has now, by the server that held them.
+    private SortedMap<String, Set<String>> users(ClusterImage image, String group) {
         Map<String, DirectoryImage.User> present = Restoring.users(image);
-        Map<String, DirectoryImage.User> former = Restoring.users(saved.image());
-        List<String> accounts = new ArrayList<>();
-        for (String user : point.servers().get(group).accounts().keySet()) {
-            if (Mailbox.communal(user)
-                    || (present.containsKey(user)
-                            && present.get(user).virtualServer().equals(group))) {
-                accounts.add(user);
-            } else if (former.containsKey(user)) {
+        SortedMap<String, Set<String>> users = new TreeMap<>();
+        new TreeMap<>(Restoring.users(saved.image())).forEach((name, former) -> {
+            String from = former.virtualServer();
+            DirectoryImage.User now = present.get(name);
+            if (point.holder(name, from).filter(from::equals).isEmpty()) {
+                return;
+            }
+            if (now != null && now.virtualServer().equals(group)) {
+                users.computeIfAbsent(from, _ -> new TreeSet<>()).add(name);
+            } else if (from.equals(group) && now == null) {
                 job.report()
                         .notes
-                        .add(former.get(user).address()
+                        .add(former.address()
                                 + " was removed since, and is left out; see --into of 'posthouse restore mailbox'.");
             }
+        });
+        return users;
+    }
+
+    /// The saved public and shared folders that belong on a virtual server now, by owner.
+    private Map<String, List<CommunalParts.Part>> folders(ClusterImage image, String group) throws IOException {
+        Map<String, List<CommunalParts.Part>> folders = new TreeMap<>();
+        for (String owner : List.of(Mailbox.PUBLIC, Mailbox.SHARED)) {
+            try {
+                folders.put(
+                        owner,
+                        new CommunalParts(job, image, owner)
+                                .of(point, group, "").stream()
+                                        .filter(part -> part.to().equals(group))
+                                        .toList());
+            } catch (DamagedException e) {
+                job.report().problem("the mail of " + owner + " is not restored: " + e.getMessage());
+            }
         }
-        return accounts;
+        return folders;
     }
 
     private void missing(String group) throws IOException {
-        Map<String, Point.Ref> accounts = point.servers().get(group).accounts();
+        ClusterImage image = host.newest();
         MissingRestore restore = new MissingRestore(job, group, point);
-        for (String user : accounts(host.newest(), group)) {
-            try {
-                Point.Account account = job.reader().read(accounts.get(user), Point.Account.class);
-                restore.folders(account, account.mailbox().folders(), new MailRestore.Route(user, user, ""));
-            } catch (DamagedException e) {
-                job.report().problem("the mail of " + user + " is not restored: " + e.getMessage());
+        for (var owner : folders(image, group).entrySet()) {
+            for (CommunalParts.Part part : owner.getValue()) {
+                restore.account(owner.getKey(), part.account());
             }
         }
+        for (var users : users(image, group).entrySet()) {
+            Map<String, Point.Ref> accounts =
+                    point.servers().get(users.getKey()).accounts();
+            for (String user : users.getValue()) {
+                try {
+                    restore.account(user, job.reader().read(accounts.get(user), Point.Account.class));
+                } catch (DamagedException e) {
+                    job.report().problem("the mail of " + user + " is not restored: " + e.getMessage());
+                }
+            }
+            job.warnOfQuotas(group, users.getValue(), "");
+        }
         restore.addNotes();
-        job.warnOfQuotas(group, accounts.keySet(), "");
     }
 
     private void mail(String group, String below, boolean resumed) throws IOException {
         ClusterImage image = host.newest();
-        Point.Server server = point.servers().get(group);
-        StoreSnapshot live = job.live().of(group);
-        ServerRestore restore = job.serverRestore(server, group, point);
-        if (!server.lineage().equals(Point.lineage(image, live.header()))) {
-            restore.skipIds();
-        }
-        if (below.isEmpty()) {
-            restore.quarantine();
-            if (server.accounts().containsKey(Mailbox.LESSONS)) {
-                restore.wholeAccount(Mailbox.LESSONS, "", resumed);
+        Optional<Point.Server> own = Optional.ofNullable(point.servers().get(group));
+        Map<String, ServerRestore> restores = new TreeMap<>();
+        IOFunction<String, ServerRestore> from = server -> {
+            if (!restores.containsKey(server)) { // one for each source, since ids of bodies are its own
+                restores.put(server, job.serverRestore(point.servers().get(server), group, point));
             }
-            restore.news();
+            return restores.get(server);
+        };
+        if (own.isPresent()
+                && !own.get()
+                        .lineage()
+                        .equals(Point.lineage(image, job.live().of(group).header()))) {
+            from.apply(group).skipIds();
         }
-        for (String user : accounts(image, group)) {
-            if (LegalHolds.has(image, user)) {
-                restore.heldMail(user, resumed);
+        if (own.isPresent() && below.isEmpty()) {
+            from.apply(group).quarantine();
+            if (own.get().accounts().containsKey(Mailbox.LESSONS)) {
+                from.apply(group).wholeAccount(Mailbox.LESSONS, "", resumed);
             }
-            restore.wholeAccount(user, below, resumed);
+            from.apply(group).news();
         }
-        job.warnOfQuotas(group, server.accounts().keySet(), below);
-        if (below.isEmpty() && restore.services() > 0) {
+        for (var owner : folders(image, group).entrySet()) {
+            for (CommunalParts.Part part : owner.getValue()) {
+                from.apply(part.from()).account(owner.getKey(), part.account(), below, resumed);
+            }
+        }
+        for (var users : users(image, group).entrySet()) {
+            ServerRestore restore = from.apply(users.getKey());
+            for (String user : users.getValue()) {
+                if (LegalHolds.has(image, user)) {
+                    restore.heldMail(user, resumed);
+                }
+                restore.wholeAccount(user, below, resumed);
+            }
+            if (below.isEmpty() && !users.getKey().equals(group)) {
+                restore.recordsOf(users.getValue());
+            }
+            job.warnOfQuotas(group, users.getValue(), below);
+        }
+        if (own.isPresent()
+                && below.isEmpty()
+                && from.apply(group).services(new Residents(image, group)::hasTable) > 0) {
             job.report()
                     .notes
                     .add("The restored queue of " + image.names().getOrDefault(group, group)

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.commons.io.file.PathUtils;
+import org.apache.commons.io.function.IOFunction;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Mailbox;
@@ -40,6 +43,11 @@ final class Drill {
     private long position;
     private long bytesLeft;
 
+    /// The live store that has an account now.
+    ///
+    /// @param sameIds false if the account has moved there
+    private record Source(StoreSnapshot store, boolean sameIds) {}
+
     /// @param bytes the drill ends with the page of messages that reaches this
     Drill(Repository repository, PackReader reader, long bytes, ResultDraft report) {
         this.repository = repository;
@@ -55,22 +63,28 @@ final class Drill {
                     "the configuration cannot be read from " + point.cluster().pack());
         }
         TreeMap<String, Point.Server> servers = new TreeMap<>(point.servers());
+        Map<String, DirectoryImage.User> homes = Restoring.users(image);
         DrillRotation start = servers.ceilingKey(from.server()) == null ? from.rewound() : from;
         for (var server : servers.tailMap(start.server()).entrySet()) {
             if (bytesLeft <= 0) {
                 return start.at(server.getKey(), "", 0);
             }
             Point.Server saved = server.getValue();
-            Optional<StoreSnapshot> source = Optional.empty();
+            Optional<Source> source;
             if (image.virtualServers().containsKey(server.getKey())
                     && saved.lineage()
                             .equals(Point.lineage(
                                     image, snapshots.of(server.getKey()).header()))) {
-                source = Optional.of(snapshots.of(server.getKey()));
+                source = Optional.of(new Source(snapshots.of(server.getKey()), true));
             } else {
+                source = Optional.empty();
                 report.notes.add(
                         server.getKey() + " is not the store that was backed up, so it is compared by counts only.");
             }
+            IOFunction<String, Optional<Source>> live = user -> {
+                String home = homes.containsKey(user) ? homes.get(user).virtualServer() : server.getKey();
+                return home.equals(server.getKey()) ? source : Optional.of(new Source(snapshots.of(home), false));
+            };
             users.addAll(saved.accounts().keySet());
             users.remove(ServerRestore.QUARANTINE);
             if (server.getKey().equals(start.server())) {
@@ -78,7 +92,7 @@ final class Drill {
                 position = users.contains(start.user()) ? start.page() : 0;
             }
             do {
-                batch(saved, source);
+                batch(saved, live);
             } while (!users.isEmpty() && bytesLeft > 0);
             snapshots.release(server.getKey());
             if (!users.isEmpty()) {
@@ -88,7 +102,8 @@ final class Drill {
         return start.rewound();
     }
 
-    private void batch(Point.Server saved, Optional<StoreSnapshot> source) throws IOException {
+    /// @param live the store that has a user now, if it can be compared
+    private void batch(Point.Server saved, IOFunction<String, Optional<Source>> live) throws IOException {
         Path folder = repository.work().resolve("scratch");
         // The node's own mail needs room too, and a failure here must not halt the process.
         StoreSettings settings = StoreSettings.defaults()
@@ -105,12 +120,12 @@ final class Drill {
                 if (users.isEmpty()) {
                     restore.quarantine();
                     restore.news();
-                    restore.services();
+                    restore.services(_ -> true);
                 }
             }
             try (StoreSnapshot restored = StoreSnapshot.of(scratch)) {
                 for (AccountSlice slice : slices) {
-                    compare(slice, restored, source);
+                    compare(slice, restored, live.apply(slice.user()));
                 }
             }
         }
@@ -140,28 +155,33 @@ final class Drill {
         return slices;
     }
 
-    private void compare(AccountSlice slice, StoreSnapshot restored, Optional<StoreSnapshot> source)
-            throws IOException {
+    private void compare(AccountSlice slice, StoreSnapshot restored, Optional<Source> source) throws IOException {
         String user = slice.user();
         Map<String, Folder> copies = MailRestore.byName(restored.account(user));
-        Map<Long, Folder> originals = source.isEmpty()
-                ? Map.of()
-                : source.get().account(user).folders().stream().collect(Collectors.toMap(Folder::id, folder -> folder));
+        List<Folder> present =
+                source.isEmpty() ? List.of() : source.get().store.account(user).folders();
+        Map<Object, Folder> originals = new HashMap<>();
+        for (Folder each : present) { // A rename keeps a folder's id, and a move its name.
+            if (source.get().sameIds) {
+                originals.put(each.id(), each);
+            }
+            originals.put(List.of(each.name(), each.uidValidity()), each);
+        }
         for (Folder folder : MailRestore.restorable(slice.account().mailbox().folders())) {
             Folder copy = copies.get(folder.name());
             if (copy == null || !facts(copy).equals(facts(folder)) || !goesOn(user, folder, copy)) {
                 report.problem(MailRestore.shown(user, folder) + " differs after the restore");
                 continue;
             }
-            for (StoreSnapshot.Page page : originals.containsKey(folder.id())
-                    ? originals.get(folder.id()).pages()
-                    : List.<StoreSnapshot.Page>of()) {
+            Folder original =
+                    originals.getOrDefault(folder.id(), originals.get(List.of(folder.name(), folder.uidValidity())));
+            for (StoreSnapshot.Page page : original == null ? List.<StoreSnapshot.Page>of() : original.pages()) {
                 if (!slice.covers(folder, page.firstUid())) {
                     continue;
                 }
                 Map<Long, StoreSnapshot.Message> back = restored.messages(copy.id(), page.firstUid()).stream()
                         .collect(Collectors.toMap(StoreSnapshot.Message::uid, message -> message));
-                UidSet wrong = UidSet.of(source.get().messages(folder.id(), page.firstUid()).stream()
+                UidSet wrong = UidSet.of(source.get().store.messages(original.id(), page.firstUid()).stream()
                         .filter(message ->
                                 message.uid() < folder.uidNext() && !same(message, back.get(message.uid()), folder))
                         .map(StoreSnapshot.Message::uid)

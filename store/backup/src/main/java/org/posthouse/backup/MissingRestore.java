@@ -61,6 +61,11 @@ final class MissingRestore {
         }
     }
 
+    /// All of an account, in its own place.
+    void account(String user, Point.Account saved) throws IOException {
+        folders(saved, saved.mailbox().folders(), new MailRestore.Route(user, user, ""));
+    }
+
     void folders(Point.Account saved, List<Folder> wanted, MailRestore.Route route) throws IOException {
         Map<String, Folder> present = MailRestore.byName(live.account(route.to()));
         Map<Long, Folder> successors = successors(saved, present);

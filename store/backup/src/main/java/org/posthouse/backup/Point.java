@@ -6,7 +6,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreSnapshot;
@@ -88,6 +90,16 @@ public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Serve
 
     static String lineage(ClusterImage image, StoreSnapshot.Header store) {
         return image.id() + "/" + store.generation();
+    }
+
+    /// The server that held a user's mail.
+    ///
+    /// @param likeliest is asked first, since a point of an earlier release may have one name on several
+    Optional<String> holder(String storedAs, String likeliest) {
+        return Stream.concat(Stream.of(likeliest), servers.keySet().stream())
+                .filter(group -> servers.containsKey(group)
+                        && servers.get(group).accounts.containsKey(storedAs))
+                .findFirst();
     }
 
     String id() {

@@ -26,6 +26,7 @@ final class ServerBackup {
     private final String group;
     private final String lineage;
     private final StoreSnapshot store;
+    private final Residents residents;
 
     /// Bodies of the account's changed pages, for mail that was flagged or moved.
     private final Recent<KeptBody, Point.Ref> earlier = new Recent<>(KNOWN_BODIES_MAX);
@@ -33,7 +34,9 @@ final class ServerBackup {
     /// Bodies that several messages have.
     private final Recent<KeptBody, Point.Ref> shared = new Recent<>(KNOWN_BODIES_MAX);
 
-    ServerBackup(BackupRun run, String group, String lineage, StoreSnapshot store) {
+    /// @param residents of the server
+    ServerBackup(BackupRun run, String group, String lineage, StoreSnapshot store, Residents residents) {
+        this.residents = residents;
         this.run = run;
         this.group = group;
         this.lineage = lineage;
@@ -43,7 +46,7 @@ final class ServerBackup {
     Point.Server write() throws IOException {
         Map<String, Point.Ref> accounts = new TreeMap<>();
         for (String user : store.users().stream()
-                .filter(each -> !each.equals(Mailbox.UPLOADS))
+                .filter(each -> !each.equals(Mailbox.UPLOADS) && residents.has(each))
                 .sorted()
                 .toList()) {
             accounts.put(user, run.use(account(user)));
@@ -80,7 +83,8 @@ final class ServerBackup {
         Map<String, Point.Listing> changed =
                 new HashMap<>(before.map(Point.Account::listings).orElse(Map.of()));
         Map<String, Point.Listing> listings = new TreeMap<>();
-        StoreSnapshot.Account mailbox = store.account(user);
+        StoreSnapshot.Account mailbox = residents.only(user, store.account(user));
+        MovedBodies moved = new MovedBodies(run, user, before);
         for (StoreSnapshot.Folder folder : mailbox.folders()) {
             for (StoreSnapshot.Page page : folder.pages()) {
                 String key = Point.Account.key(folder, page);
@@ -103,7 +107,7 @@ final class ServerBackup {
                     learn(changed.get(key));
                 }
                 if (!listings.containsKey(key)) {
-                    listings.put(key, listing(folder, page, partial -> {
+                    listings.put(key, listing(folder, page, moved, partial -> {
                         changed.put(key, partial);
                         savePartial(user, new Point.Account(mailbox, listings), changed);
                     }));
@@ -146,10 +150,13 @@ final class ServerBackup {
 
     /// @param checkpoint is given the part of the page that is stored at each checkpoint
     private Point.Listing listing(
-            StoreSnapshot.Folder folder, StoreSnapshot.Page page, IOConsumer<Point.Listing> checkpoint)
+            StoreSnapshot.Folder folder,
+            StoreSnapshot.Page page,
+            MovedBodies moved,
+            IOConsumer<Point.Listing> checkpoint)
             throws IOException {
         List<StoreSnapshot.Message> messages = store.messages(folder.id(), page.firstUid());
-        Map<Long, Point.Ref> refs = new HashMap<>();
+        Map<Long, Point.Ref> refs = moved.of(folder, page, messages);
         for (StoreSnapshot.Message message : messages) {
             earlier.get(message.body())
                     .or(() -> shared.get(message.body()))
@@ -223,7 +230,7 @@ final class ServerBackup {
                 .collect(Collectors.toMap(Point.Memos::page, Point.Memos::texts));
         List<Point.Memos> all = new ArrayList<>();
         for (StoreSnapshot.MemoPage page : store.memoPages()) {
-            if (RecordLifetime.of(page.table(), "") == RecordLifetime.TRANSIENT) {
+            if (RecordLifetime.of(page.table(), "") == RecordLifetime.TRANSIENT || !residents.hasTable(page.table())) {
                 continue;
             }
             all.add(new Point.Memos(

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -81,8 +82,12 @@ final class ServerRestore {
     void wholeAccount(String user, String below, boolean resumed) throws IOException {
         Optional<Point.Account> account = readAccount(user);
         if (account.isPresent()) {
-            mail.account(account.get(), new MailRestore.Route(user, user, below), resumed);
+            account(user, account.get(), below, resumed);
         }
+    }
+
+    void account(String user, Point.Account account, String below, boolean resumed) throws IOException {
+        mail.account(account, new MailRestore.Route(user, user, below), resumed);
     }
 
     /// Applies the user's legal hold, and adds the saved held mail to what the store has.
@@ -142,10 +147,12 @@ final class ServerRestore {
 
     /// All else that belongs to no account. A store has its own article numbers, or gets them by [#skipIds].
     ///
+    /// @param tables leaves out those of users who have moved away
     /// @return how many messages the queue has got
-    int services() throws IOException {
+    int services(Predicate<String> tables) throws IOException {
         mail.annotate(store, 0, saved.store().metadata(), new MailRestore.Route("", "", ""));
-        records(table -> !table.equals(QUARANTINE) && !table.startsWith(NEWS) && !table.equals(ArticleNumbers.TABLE));
+        records(tables.and(
+                table -> !table.equals(QUARANTINE) && !table.startsWith(NEWS) && !table.equals(ArticleNumbers.TABLE)));
         Set<String> waiting = new HashSet<>();
         for (List<Queued> some = live.queued(0);
                 !some.isEmpty();
@@ -163,8 +170,10 @@ final class ServerRestore {
         return count;
     }
 
-    void recordsOf(String user) throws IOException {
-        records(Memos.userTable(user)::equals, EnumSet.of(RecordLifetime.PERMANENT));
+    void recordsOf(Set<String> users) throws IOException {
+        records(
+                users.stream().map(Memos::userTable).collect(Collectors.toSet())::contains,
+                EnumSet.of(RecordLifetime.PERMANENT));
     }
 
     private void records(Predicate<String> tables) throws IOException {

@@ -2,6 +2,7 @@ package org.posthouse.backup;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -9,9 +10,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -33,19 +36,25 @@ final class UserRestore {
     private final ClusterImage image;
     private final String user;
     private final Iterator<String> points;
+    private final Queue<Version> ofLastPoint = new ArrayDeque<>();
     private Optional<Home> home = Optional.empty();
+    private String wantedTree = "";
+    private CommunalParts communal; // null until it is needed
 
     /// Where somebody's mail is.
     private record Home(String group, String storedAs) {}
 
-    /// The mailbox in one restore point.
-    private record Version(Point point, Point.Account account) {
+    /// The mailbox in one restore point. Public or shared folders have several, if some have moved.
+    ///
+    /// @param from the server that held it
+    /// @param to the server to which it has moved, or `""` if the directory or the operator names that
+    private record Version(Point point, String from, String to, Point.Account account) {
         List<Folder> folders() {
             return account.mailbox().folders();
         }
     }
 
-    private record Found(BackupResult.Match match, Point.Item item, String point) {}
+    private record Found(BackupResult.Match match, Point.Item item, String point, String movedTo) {}
 
     /// @param user an address, `shared:SERVER` or `public:SERVER`
     UserRestore(Restoring job, String user, long at) throws IOException {
@@ -70,24 +79,22 @@ final class UserRestore {
 
     /// The next older version, always of the same person: an address may have been somebody else's before.
     private Optional<Version> older() throws IOException {
-        while (points.hasNext()) {
+        while (ofLastPoint.isEmpty() && points.hasNext()) {
             String id = points.next();
             try {
                 Point point = job.point(id);
-                Optional<Home> whose = home.or(() ->
-                        home(image, user).filter(now -> account(point, now).isPresent()));
-                whose = whose.isPresent()
-                        ? whose
-                        : home(
-                                job.reader()
-                                        .read(point.cluster(), Point.Configuration.class)
-                                        .image(),
-                                user);
-                Optional<Point.Ref> ref = whose.flatMap(found -> account(point, found));
-                if (ref.isPresent()) {
-                    home = whose;
-                    return Optional.of(new Version(point, job.reader().read(ref.get(), Point.Account.class)));
+                Optional<Home> whose = home.or(() -> home(image, user));
+                List<Version> found = whose.isEmpty() ? List.of() : versions(point, whose.get());
+                if (found.isEmpty() && home.isEmpty()) {
+                    whose = home(
+                            job.reader()
+                                    .read(point.cluster(), Point.Configuration.class)
+                                    .image(),
+                            user);
+                    found = whose.isEmpty() ? List.of() : versions(point, whose.get());
                 }
+                home = found.isEmpty() ? home : whose;
+                ofLastPoint.addAll(found);
             } catch (DamagedException e) {
                 report.problem(id + " was skipped: " + e.getMessage());
             }
@@ -95,16 +102,27 @@ final class UserRestore {
         if (home.isEmpty()) {
             throw new IOException("no readable restore point has mail of " + user);
         }
-        return Optional.empty();
+        return Optional.ofNullable(ofLastPoint.poll());
     }
 
-    private static Optional<Point.Ref> account(Point point, Home home) {
-        return Optional.ofNullable(point.servers().get(home.group))
-                .map(server -> server.accounts().get(home.storedAs));
+    private List<Version> versions(Point point, Home whose) throws IOException {
+        if (Mailbox.communal(whose.storedAs)) {
+            communal = communal == null ? new CommunalParts(job, image, whose.storedAs) : communal;
+            return communal.of(point, whose.group, wantedTree).stream()
+                    .map(part -> new Version(
+                            point, part.from(), part.to().equals(whose.group) ? "" : part.to(), part.account()))
+                    .toList();
+        }
+        Optional<String> holder = point.holder(whose.storedAs, whose.group);
+        if (holder.isEmpty()) {
+            return List.of();
+        }
+        Point.Ref ref = point.servers().get(holder.get()).accounts().get(whose.storedAs);
+        return List.of(new Version(point, holder.get(), "", job.reader().read(ref, Point.Account.class)));
     }
 
-    private Home destination(String into) throws IOException {
-        Home to = named(into);
+    private Home destination(String into, String movedTo) throws IOException {
+        Home to = into.isEmpty() && !movedTo.isEmpty() ? new Home(movedTo, home.orElseThrow().storedAs) : named(into);
         if (to.storedAs.equals(Mailbox.PUBLIC) && !home.orElseThrow().storedAs.equals(Mailbox.PUBLIC)) {
             throw new IOException("only public folders are restored into public folders");
         }
@@ -144,9 +162,22 @@ final class UserRestore {
     }
 
     String folders(BackupRequest.RestoreFolders request) throws IOException {
-        Version chosen = newestWith(request.folder());
+        wantedTree = request.folder().replaceAll("^/", "").split("/", 2)[0];
+        Version newest = newestWith(request.folder());
+        String below = "";
+        for (Version each : request.folder().isEmpty() && communal != null
+                ? versions(newest.point, home.orElseThrow())
+                : List.of(newest)) {
+            String place = restore(each, request);
+            below = place.isEmpty() ? below : place;
+        }
+        return job.summary(below);
+    }
+
+    /// @return as [MailRestore.Route#below]
+    private String restore(Version chosen, BackupRequest.RestoreFolders request) throws IOException {
         List<Folder> folders = tree(chosen, request.folder());
-        Home to = destination(request.into());
+        Home to = destination(request.into(), chosen.to);
         StoreSnapshot live = job.live().of(to.group);
         Map<String, Folder> present = MailRestore.byName(live.account(to.storedAs));
         boolean occupied = folders.stream()
@@ -163,9 +194,9 @@ final class UserRestore {
         } else if (request.folder().isEmpty()) {
             restore.account(chosen.account, route, false);
             if (route.from().equals(route.to())) {
-                Point.Server saved = chosen.point.servers().get(home.orElseThrow().group);
+                Point.Server saved = chosen.point.servers().get(chosen.from);
                 ServerRestore server = job.serverRestore(saved, to.group, chosen.point);
-                server.recordsOf(to.storedAs);
+                server.recordsOf(Set.of(to.storedAs));
                 if (LegalHolds.has(image, to.storedAs)) {
                     server.heldMail(to.storedAs, false);
                 }
@@ -174,7 +205,7 @@ final class UserRestore {
             restore.folders(chosen.account, folders, route, false);
         }
         job.warnOfQuotas(to.group, Set.of(to.storedAs), route.below());
-        return job.summary(route.below());
+        return route.below();
     }
 
     /// The newest version in which the folder has mail, or else exists.
@@ -217,11 +248,18 @@ final class UserRestore {
                             : found.size() + " messages match; add --pick ID, or --pick all");
             return "Nothing is restored.";
         }
-        Home to = destination(request.into());
-        StoreSnapshot live = job.live().of(to.group);
-        Map<String, Folder> present = MailRestore.byName(live.account(to.storedAs));
         report.point = found.getFirst().point;
         String below = Restoring.below(request.place(), false, report.point);
+        for (var some :
+                found.stream().collect(Collectors.groupingBy(Found::movedTo)).entrySet()) {
+            append(some.getValue(), destination(request.into(), some.getKey()), below);
+        }
+        return job.summary(below);
+    }
+
+    private void append(List<Found> found, Home to, String below) throws IOException {
+        StoreSnapshot live = job.live().of(to.group);
+        Map<String, Folder> present = MailRestore.byName(live.account(to.storedAs));
         for (Found each : found) {
             String name = below + each.match.folder();
             StoreSnapshot.Message message = each.item.message();
@@ -240,7 +278,6 @@ final class UserRestore {
             }
         }
         job.warnOfQuotas(to.group, Set.of(to.storedAs), "");
-        return job.summary(below);
     }
 
     /// Reads each message once, however many restore points have it.
@@ -255,8 +292,9 @@ final class UserRestore {
                     Optional<Point.Item[]> items =
                             listings.add(ref) ? job.reader().tryRead(ref, Point.Item[].class) : Optional.empty();
                     for (Point.Item item : items.orElse(new Point.Item[0])) {
-                        String point = version.get().point.id();
-                        match(words, folder, item, seen).ifPresent(match -> found.add(new Found(match, item, point)));
+                        Version in = version.get();
+                        match(words, folder, item, seen)
+                                .ifPresent(match -> found.add(new Found(match, item, in.point.id(), in.to)));
                     }
                     if (found.size() > MATCHES_MAX) {
                         throw new IOException("more than " + MATCHES_MAX + " messages match; give more words");

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
@@ -63,36 +64,61 @@ public final class OneNode implements BackupHost, AutoCloseable {
 
     private final Path folder;
     private final StoreMemory memory = new StoreMemory();
-    private final StoreService store;
+    private final Map<String, StoreService> stores = new ConcurrentHashMap<>();
+    /// The one that this class' helpers use.
+    private StoreService store;
+    private String server;
+
     private volatile ClusterImage image;
 
     public OneNode(Path folder, String... users) throws IOException {
+        this(folder, List.of("vs1"), users);
+    }
+
+    /// @param users are on vs1
+    OneNode(Path folder, List<String> servers, String... users) throws IOException {
         this.folder = folder;
         image = new FirstPlan(
                         UUID.randomUUID().toString(),
                         "test",
                         List.of(new FirstPlan.PlannedNode(node(), "127.0.0.1", 1, 2, "")),
-                        List.of(new FirstPlan.PlannedServer(
-                                "vs1",
-                                List.of(new FirstPlan.PlannedResource(
-                                        "store", ResourceTypeFacts.STORAGE_GROUP.name(), new TreeMap<>(), List.of())))),
+                        servers.stream()
+                                .map(name -> new FirstPlan.PlannedServer(
+                                        name,
+                                        List.of(new FirstPlan.PlannedResource(
+                                                "store",
+                                                ResourceTypeFacts.STORAGE_GROUP.name(),
+                                                new TreeMap<>(),
+                                                List.of()))))
+                                .toList(),
                         List.of("example.org"))
                 .image(0);
-        apply(new Event.OpenRecorded("vs1", node(), new OpenEpoch(1, 1), 0));
+
         for (String user : users) {
             apply(new Event.UserPut(new DirectoryImage.User(user, "hash of " + node(), "vs1", true, 0)));
         }
-        StorageGroup group = new StorageGroup(
-                folder.resolve("store"),
-                memory,
-                StoreSettings.defaults().withUses(Map.of("Sent", "\\Sent")),
-                new Gate("n1.1"));
-        store = StoreService.openAlone(group, new LocalLog(group));
+        for (String name : servers) {
+            apply(new Event.OpenRecorded(name, node(), new OpenEpoch(1, 1), 0));
+            StorageGroup group = new StorageGroup(
+                    folder.resolve(name.equals("vs1") ? "store" : name),
+                    memory,
+                    StoreSettings.defaults().withUses(Map.of("Sent", "\\Sent")),
+                    new Gate("n1.1"));
+            stores.put(name, StoreService.openAlone(group, new LocalLog(group)));
+        }
+        on("vs1");
         jobs = new Jobs(
                 this,
                 folder.resolve("work"),
                 () -> now,
                 new JobRunner("backup", () -> now.toEpochMilli(), Runnable::run));
+    }
+
+    /// Has the helpers use this virtual server from now on.
+    OneNode on(String server) {
+        this.server = server;
+        store = stores.get(server);
+        return this;
     }
 
     void apply(Event... events) {
@@ -118,7 +144,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
 
     /// @param uid 0 for the next
     void append(String user, String name, long uid, String text, String... flags) throws IOException {
-        try (FolderWriter writer = mail("vs1", user).writer(Action.ImportFolder.named(name))) {
+        try (FolderWriter writer = mail(server, user).writer(Action.ImportFolder.named(name))) {
             writer.add(new Action.ImportMessage(
                     uid,
                     "",
@@ -254,7 +280,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
 
     @Override
     public Optional<StorageGroup> replica(String group) {
-        return Optional.of(store.group());
+        return Optional.of(stores.get(group).group());
     }
 
     @Override
@@ -262,7 +288,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
         if (storedAs.equals(unreachable)) {
             throw new StoreException(StoreException.Kind.NOT_OPEN, "no owner");
         }
-        UserMail.Owner owner = new UserMail.Local(store, () -> {
+        UserMail.Owner owner = new UserMail.Local(stores.get(group), () -> {
             beforeEachRequest.run();
             return true;
         });
@@ -291,7 +317,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
 
     @Override
     public void close() {
-        store.group().close();
+        stores.values().forEach(each -> each.group().close());
         memory.close();
     }
 }

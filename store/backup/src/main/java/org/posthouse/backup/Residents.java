@@ -1,0 +1,43 @@
+package org.posthouse.backup;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.mailstore.HeldMail;
+import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.StoreSnapshot;
+
+/// Which of a store's contents are its own. During a move, both sides have a copy.
+final class Residents {
+    /// Accounts and tables of the users who are on other servers.
+    private final Set<String> accounts = new HashSet<>();
+
+    private final Set<String> tables = new HashSet<>();
+
+    Residents(ClusterImage image, String group) {
+        DirectoryImage directory = image.directory();
+        Stream.concat(
+                        directory.users().values().stream(),
+                        directory.removed().values().stream().map(DirectoryImage.Removed::user))
+                .filter(user -> !user.virtualServer().equals(group))
+                .forEach(user -> {
+                    accounts.add(user.storedAs());
+                    accounts.add(HeldMail.account(user.storedAs()));
+                    tables.add(Memos.userTable(user.storedAs()));
+                });
+    }
+
+    boolean has(String account) {
+        return !accounts.contains(account);
+    }
+
+    boolean hasTable(String table) {
+        return !tables.contains(table);
+    }
+
+    StoreSnapshot.Account only(String owner, StoreSnapshot.Account account) {
+        return account;
+    }
+}

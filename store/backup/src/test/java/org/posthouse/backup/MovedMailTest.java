@@ -1,0 +1,207 @@
+package org.posthouse.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.posthouse.backup.BackupRequest.Place.AUTOMATIC;
+import static org.posthouse.backup.BackupRequest.Place.IN_PLACE;
+import static org.posthouse.backup.BackupRequest.Place.MISSING;
+import static org.posthouse.mailstore.Mailbox.PUBLIC;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FolderWriter;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.Memos;
+
+/// Backups and restores of mail that moves between vs1 and vs2. The copy is made by hand: new ids, all else the same.
+class MovedMailTest extends WithBackup {
+    private static final String LARGE = noise(300);
+
+    @BeforeEach
+    @Override
+    void start() throws IOException {
+        backup = dir.resolve("backup");
+        node = new OneNode(dir.resolve("old"), List.of("vs1", "vs2"), ANN, BOB);
+        node.run(named(SETUP));
+        node.append(ANN, "INBOX", "hers");
+        node.append(ANN, "Work", LARGE);
+        node.append(BOB, "INBOX", "his");
+        node.append(PUBLIC, "Leads", "a lead");
+        node.append(PUBLIC, "News", "staying");
+        node.execute(new Action.Remember(Memos.userTable(ANN), new TreeMap<>(Map.of("vacation", "away"))));
+    }
+
+    private void copy(String owner, String folder, String from, String to) throws IOException {
+        Mailbox source = node.on(from).store().mailbox(owner, folder).orElseThrow();
+        var rows = node.rows(owner, folder);
+        try (FolderWriter writer =
+                node.mail(to, owner).writer(Action.ImportFolder.named(folder).uids(source.uidValidity(), 0))) {
+            writer.finish();
+        }
+        for (var row : rows) {
+            String text = node.on(from).text(row.bodyId());
+            node.on(to).append(owner, folder, row.uid(), text);
+        }
+    }
+
+    private void copyAnn(String from, String to) throws IOException {
+        copy(ANN, "INBOX", from, to);
+        copy(ANN, "Work", from, to);
+    }
+
+    private void switchAnn(String to) {
+        node.apply(new Event.UserPut(node.image().directory().users().get(ANN).on(to)));
+    }
+
+    private void moveAnn(String from, String to) throws IOException {
+        copyAnn(from, to);
+        switchAnn(to);
+        node.on(from).execute(new Action.DropUser(ANN));
+        node.on(to);
+    }
+
+    private void moveLeads() throws IOException {
+        copy(PUBLIC, "Leads", "vs1", "vs2");
+        node.on("vs1").execute(new Action.Delete(PUBLIC, "Leads"));
+        node.on("vs2");
+    }
+
+    private BackupResult restore(BackupRequest.Place place, String user, String folder) throws IOException {
+        return node.run(new BackupRequest.RestoreFolders(NEWEST, place, user, "", folder));
+    }
+
+    private static List<String> folders(OneNode at, String owner) {
+        return at.store().mailboxes(owner).stream()
+                .map(Mailbox::name)
+                .filter(name -> !at.rows(owner, name).isEmpty())
+                .toList();
+    }
+
+    @Test
+    void aRestoreLooksBackPastTheMoveAndWritesToTheNewServer() throws IOException {
+        backUp();
+        moveAnn("vs1", "vs2");
+        node.execute(new Action.Delete(ANN, "Work"));
+        backUp();
+        assertThat(node.run(new BackupRequest.ListFolders(ANN)).folders())
+                .extracting(BackupResult.Folder::name)
+                .contains("Work");
+        restore(AUTOMATIC, ANN, "Work");
+        assertThat(node.texts(ANN, "Work")).containsExactly("1 " + LARGE);
+        assertThat(folders(node.on("vs1"), ANN)).isEmpty();
+    }
+
+    @Test
+    void aServerGetsTheUsersWhomItHasNow() throws IOException {
+        backUp();
+        moveAnn("vs1", "vs2");
+        node.execute(new Action.Delete(ANN, "Work"));
+        assertThat(node.run(new BackupRequest.RestoreServer(NEWEST, IN_PLACE, "vs1"))
+                        .notes())
+                .containsExactly("Users left out because they have moved to another virtual server: 1.");
+        assertThat(folders(node.on("vs1"), ANN)).isEmpty();
+        assertThat(node.store().memos().read(Memos.userTable(ANN), "", "", 9)).isEmpty();
+
+        assertThat(node.run(new BackupRequest.RestoreServer(NEWEST, MISSING, "vs2"))
+                        .messages())
+                .isEqualTo(1);
+        node.run(new BackupRequest.RestoreServer(NEWEST, IN_PLACE, "vs2"));
+        assertThat(node.on("vs2").texts(ANN, "Work")).containsExactly("1 " + LARGE);
+        assertThat(node.store().memos().read(Memos.userTable(ANN), "", "", 9)).containsEntry("vacation", "away");
+        assertThat(folders(node, BOB)).isEmpty();
+    }
+
+    @Test
+    void aClusterRestoredInPlaceKeepsUsersAndFoldersWhereTheyAre() throws IOException {
+        backUp();
+        moveAnn("vs1", "vs2");
+        moveLeads();
+        node.append(ANN, "INBOX", "after the move");
+        node.run(new BackupRequest.RestoreCluster(NEWEST, true));
+        assertThat(node.image().directory().users().get(ANN).virtualServer()).isEqualTo("vs2");
+        assertThat(node.texts(ANN, "INBOX")).containsExactly("1 hers", "2 after the move");
+        assertThat(folders(node, PUBLIC)).containsExactly("Leads");
+        assertThat(folders(node.on("vs1"), PUBLIC)).containsExactly("News");
+        assertThat(folders(node, ANN)).isEmpty();
+    }
+
+    @Test
+    void aBackupTakesAnAccountOnlyFromItsHome() throws IOException {
+        copyAnn("vs1", "vs2");
+        assertThat(node.run(new BackupRequest.Run()).messages()).isEqualTo(5);
+        switchAnn("vs2");
+        assertThat(node.run(new BackupRequest.Run()).messages()).isEqualTo(5);
+        try (OneNode other = new OneNode(dir.resolve("new"), List.of("vs1", "vs2"))) {
+            other.run(named(new BackupRequest.RestoreCluster(NEWEST, false)));
+            assertThat(folders(other.on("vs1"), ANN)).isEmpty();
+            assertThat(folders(other.on("vs2"), ANN)).containsExactly("INBOX", "Work");
+        }
+    }
+
+    @Test
+    void bodiesAreNotStoredAgainAfterAMove() throws IOException {
+        backUp();
+        moveAnn("vs1", "vs2");
+        moveLeads();
+        assertThat(pack(backUp(), "mail-1")).doesNotExist();
+        moveAnn("vs2", "vs1");
+        moveAnn("vs1", "vs2");
+        assertThat(pack(backUp(), "mail-1")).doesNotExist();
+        assertThat(pack(points().getFirst(), "mail-1")).exists();
+        assertThat(node.run(new BackupRequest.RunDrill()).problems()).isEmpty();
+    }
+
+    @Test
+    void aDrillComparesWithTheNewServer() throws IOException {
+        backUp();
+        long validity = node.store().mailbox(ANN, "Work").orElseThrow().uidValidity();
+        copy(ANN, "INBOX", "vs1", "vs2");
+        try (FolderWriter writer =
+                node.mail("vs2", ANN).writer(Action.ImportFolder.named("Work").uids(validity, 0))) {
+            writer.finish();
+        }
+        node.append(ANN, "Work", "another message");
+        switchAnn("vs2");
+        assertThat(node.run(new BackupRequest.RunDrill()).problems())
+                .containsExactly(ANN + ", Work: UIDs 1 differ from the live store");
+    }
+
+    @Test
+    void aPublicFolderIsFoundUnderEitherServer() throws IOException {
+        backUp();
+        moveLeads();
+        assertThat(node.run(new BackupRequest.ListFolders("public:vs2")).folders())
+                .extracting(BackupResult.Folder::name)
+                .containsExactly("Leads");
+        for (String owner : List.of("public:vs1", "public:vs2")) {
+            restore(BackupRequest.Place.BESIDE, owner, "Leads");
+            List<String> copies = folders(node.on("vs2"), PUBLIC).stream()
+                    .filter(Restoring::isCopy)
+                    .toList();
+            assertThat(copies).hasSize(1);
+            node.execute(new Action.Delete(PUBLIC, copies.getFirst()));
+        }
+        node.execute(new Action.Delete(PUBLIC, "Leads"));
+        restore(AUTOMATIC, "public:vs2", "Leads");
+        assertThat(node.texts(PUBLIC, "Leads")).containsExactly("1 a lead");
+        assertThat(folders(node.on("vs1"), PUBLIC)).containsExactly("News");
+    }
+
+    @Test
+    void anotherFolderOfTheSameNameIsNotTakenForAMovedOne() throws IOException {
+        backUp();
+        node.execute(new Action.Delete(PUBLIC, "Leads"));
+        try (FolderWriter writer = node.mail("vs2", PUBLIC)
+                .writer(Action.ImportFolder.named("Leads").uids(7, 0))) {
+            writer.finish();
+        }
+        node.run(new BackupRequest.RestoreCluster(NEWEST, true));
+        assertThat(node.texts(PUBLIC, "Leads")).containsExactly("1 a lead");
+        assertThat(folders(node.on("vs2"), PUBLIC)).isEmpty();
+    }
+}
