@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command.CreateGroup;
 import org.posthouse.cluster.change.Command.DeleteGroup;
@@ -73,21 +74,35 @@ public final class GroupOperations {
             @Arg(value = "--owner NODE", help = "Its node (default: the one with room and the fewest replicas).")
             Optional<String> owner,
 
+            @Arg(value = "--like GROUP", help = "Copy this one's services, engines, properties and failover policy.")
+            Optional<String> like,
+
             GroupPlan plan,
             Waiting waiting)
             implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
             ClusterImage image = call.image();
-            var command = new CreateGroup(plan.planned(call.installation(), image, name), plan.room(image), owner);
-            // The node that answers may not know the virtual server yet.
-            return waiting.submit(
-                    call,
-                    command,
-                    WAIT_MAX,
-                    name + " to be online",
-                    status ->
-                            StatusQuery.is(StatusQuery.named(status.path("virtualServers"), name), "state", "online"));
+            PlannedServer planned = plan.planned(call.installation(), image, name);
+            List<SetGroupProperty> policy = List.of();
+            if (like.isPresent()) {
+                ServerTemplate template = new ServerTemplate(server(image, like.get()));
+                planned = template.applyTo(planned);
+                policy = template.policyOf(name);
+            }
+            Done accepted = call.submit(new CreateGroup(planned, plan.room(image), owner));
+            for (SetGroupProperty each : policy) {
+                call.submit(each);
+            }
+            if (waiting.wanted()) { // The node that answers may not know the virtual server yet.
+                call.control()
+                        .await(
+                                WAIT_MAX,
+                                name + " to be online",
+                                status -> StatusQuery.is(
+                                        StatusQuery.named(status.path("virtualServers"), name), "state", "online"));
+            }
+            return accepted;
         }
     }
 
