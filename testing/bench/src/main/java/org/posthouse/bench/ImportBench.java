@@ -182,7 +182,7 @@ final class ImportBench implements Callable<Integer> {
         }
     }
 
-    private static List<String> doveadm(Dovecot target, String user, String from) {
+    static List<String> doveadm(Dovecot target, String user, String from) {
         return List.of(
                 "doveadm",
                 "-c",
@@ -236,7 +236,7 @@ final class ImportBench implements Callable<Integer> {
         }
     }
 
-    private static Void run(List<String> command, Path log) throws IOException {
+    static Void run(List<String> command, Path log) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

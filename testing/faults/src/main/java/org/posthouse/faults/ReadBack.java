@@ -3,6 +3,7 @@ package org.posthouse.faults;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.posthouse.faults.Ledger.Found;
 import org.posthouse.testkit.ImapClient;
@@ -17,8 +18,13 @@ public final class ReadBack {
 
     /// Every message of every user's INBOX; one that carries no mark is found under the id `unmarked`.
     public static List<Found> everything(RunningCluster cluster) throws IOException {
+        return inboxes(cluster, cluster.users().keySet());
+    }
+
+    /// The same for some users.
+    static List<Found> inboxes(RunningCluster cluster, Collection<String> users) throws IOException {
         List<Found> found = new ArrayList<>();
-        for (String user : cluster.users().keySet()) {
+        for (String user : users) {
             try (ImapClient client = ImapClient.login(cluster.imapDoor(user), user, RunningCluster.PASSWORD, LIMIT)) {
                 if (client.select("INBOX").exists() > 0) {
                     client.fetch(true, "1:*", "(UID BODY.PEEK[])", answer -> found.add(found(user, answer)));

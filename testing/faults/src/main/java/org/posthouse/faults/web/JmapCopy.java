@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 import org.posthouse.testkit.RunningSample;
@@ -54,7 +55,9 @@ import rs.ltt.jmap.common.method.response.mailbox.GetMailboxMethodResponse;
 /// the inbox in order. It reads everything once and from then on only changes; an error is never mended by reading
 /// anew.
 final class JmapCopy implements AutoCloseable {
-    private static final String[] PROPERTIES = {"threadId", "mailboxIds", "keywords", "subject", "receivedAt", "size"};
+    private static final String[] PROPERTIES = {
+        "threadId", "blobId", "mailboxIds", "keywords", "subject", "receivedAt", "size"
+    };
     private static final long PAGE = 500;
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(3);
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";
@@ -194,6 +197,14 @@ final class JmapCopy implements AutoCloseable {
         mailboxState = answer(folders, ChangesMailboxMethodResponse.class).getNewState();
         return new Step(
                 changed.getCreated().length + changed.getUpdated().length + changed.getDestroyed().length, millis);
+    }
+
+    /// A line for each email: its id, and those of its thread, blob and mailboxes.
+    Set<String> ids() {
+        return emails.values().stream()
+                .map(email -> String.join(" ", email.getId(), email.getThreadId(), email.getBlobId())
+                        + email.getMailboxIds().keySet())
+                .collect(Collectors.toSet());
     }
 
     /// A line for each message: mailbox, subject, and keywords in order.

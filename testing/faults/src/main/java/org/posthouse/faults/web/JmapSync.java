@@ -89,16 +89,7 @@ public final class JmapSync extends Campaign {
         RunningSample cluster = start(layout());
         fill(cluster, SMALL, Math.max(1, messages / 10));
         fill(cluster, LARGE, messages);
-        int port = cluster.await(
-                        "the front end offers HTTPS",
-                        SAFE_LIMIT,
-                        now -> now.frontEnds().getFirst().ports().containsKey("https"))
-                .frontEnds()
-                .getFirst()
-                .ports()
-                .get("https");
-        InetSocketAddress https = new InetSocketAddress(cluster.imap(1).getAddress(), port);
-        JmapCopy.trust(https, cluster.folder().resolve("trusted.jks"));
+        InetSocketAddress https = trustedDoor(cluster);
         try (JmapCopy copy = new JmapCopy(https, LARGE);
                 ImapClient imap = login(cluster, LARGE)) {
             long began = System.nanoTime();
@@ -119,6 +110,21 @@ public final class JmapSync extends Campaign {
             compare(copy, imap);
         }
         awaitSafe(cluster);
+    }
+
+    /// The first front end's HTTPS, which the library trusts from now on.
+    static InetSocketAddress trustedDoor(RunningSample cluster) throws IOException {
+        int port = cluster.await(
+                        "the front end offers HTTPS",
+                        SAFE_LIMIT,
+                        now -> now.frontEnds().getFirst().ports().containsKey("https"))
+                .frontEnds()
+                .getFirst()
+                .ports()
+                .get("https");
+        InetSocketAddress https = new InetSocketAddress(cluster.imap(1).getAddress(), port);
+        JmapCopy.trust(https, cluster.folder().resolve("trusted.jks"));
+        return https;
     }
 
     private static ImapClient login(RunningSample cluster, String user) throws IOException {

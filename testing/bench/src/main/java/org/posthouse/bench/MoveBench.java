@@ -1,0 +1,201 @@
+package org.posthouse.bench;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.posthouse.testkit.Dovecot;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.RunningSample;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// A user's move to another virtual server: the pause that a client sees, and the speed beside `doveadm sync`.
+@Command(
+        name = "move",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Moves a small and a large mailbox between two virtual servers, while a client keeps changing a"
+                + " flag through a front end and times each answer. In turns, doveadm sync copies the large one"
+                + " from one Dovecot's files to another's.")
+final class MoveBench implements Callable<Integer> {
+    private static final Duration LIMIT = Duration.ofMinutes(60);
+    private static final Duration BETWEEN_COMMANDS = Duration.ofMillis(20);
+    private static final int SMALL_MESSAGES = 100;
+    private static final String SMALL = "small@example.org";
+    private static final String LARGE = "large@example.org";
+    private static final String MOVE = "user move, s";
+    private static final String DOVEADM = "doveadm sync, s";
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--messages", defaultValue = "50000", description = "Of the large one. Default: ${DEFAULT-VALUE}.")
+    private int messages;
+
+    @Option(
+            names = "--nodes",
+            defaultValue = "1",
+            description = "Of Posthouse; Dovecot writes one copy. Default: ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(names = "--full-text", description = "Let Posthouse index the words meanwhile, which Dovecot does not.")
+    private boolean fullText;
+
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            description = "Turns of each; the first finds Posthouse cold. Default: ${DEFAULT-VALUE}.")
+    private int rounds;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "FOLDER",
+            defaultValue = "/tmp",
+            description = "Where temporary folders are made. Default: ${DEFAULT-VALUE}.")
+    private Path parent;
+
+    private final Map<String, List<Double>> figures = new LinkedHashMap<>();
+
+    @Override
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        Optional<String> missing = RunningSample.missing().or(Dovecot::missing);
+        if (missing.isPresent()) {
+            out.println("Nothing is measured: " + missing.get() + ".");
+            return 1;
+        }
+        out.printf("Posthouse bench move: %d and %,d messages, %d nodes%n", SMALL_MESSAGES, messages, nodes);
+        out.print(Conditions.conditions(parent, Duration.ofSeconds(2)));
+        try (Dovecot source = Dovecot.start(parent, OldMail.SETTINGS);
+                RunningSample cluster = RunningSample.start(
+                        Files.createTempDirectory(parent, "posthouse-bench"),
+                        new RunningSample.Layout(
+                                nodes, 2, 1, 1, Map.of("POSTHOUSE_NODE_JAVA_OPTS", BenchCommand.FULL_SIZE)))) {
+            fill(cluster, source);
+            for (int round = 1; round <= rounds; round++) {
+                String to = round % 2 == 1 ? "vs2" : "vs1";
+                move(cluster, SMALL, SMALL_MESSAGES, to);
+                note(MOVE, move(cluster, LARGE, messages, to));
+                note(DOVEADM, doveadm(source));
+            }
+            if (!OldMail.read(cluster.imap(1), LARGE).equals(OldMail.read(source.imap(), LARGE))) {
+                throw new IOException("the mailbox differs after its moves");
+            }
+        }
+        Table table = new Table("", "turns", "median");
+        figures.forEach((name, each) -> table.row(
+                name, each.stream().map(MoveBench::text).collect(Collectors.joining(" ")), text(median(name))));
+        out.print(table);
+        out.printf(
+                "A move copies, compares and drops %.0f messages/s, %s times as fast as doveadm sync copies.%n",
+                messages / median(MOVE), text(median(DOVEADM) / median(MOVE)));
+        out.flush();
+        return 0;
+    }
+
+    private void fill(RunningSample cluster, Dovecot source) throws IOException {
+        for (String server : fullText ? List.<String>of() : List.of("vs1", "vs2")) {
+            cluster.command("resource", "prop", server + "/imap", "full-text=off");
+        }
+        OldMail mail = new OldMail();
+        mail.fill(source.imap(), SMALL, SMALL_MESSAGES);
+        mail.fill(source.imap(), LARGE, messages);
+        String rows = "address,password,virtual-server\n%s,%3$s,vs1\n%s,%3$s,vs1\n";
+        String list = Files.writeString(
+                        cluster.folder().resolve("accounts.csv"), rows.formatted(SMALL, LARGE, Dovecot.PASSWORD))
+                .toString();
+        cluster.command(LIMIT, "user", "import", list);
+        cluster.command(
+                LIMIT,
+                "import",
+                "imap",
+                "--list",
+                list,
+                "--from=imap://127.0.0.1:" + source.imap().getPort());
+        spec.commandLine()
+                .getOut()
+                .println("  source   Dovecot " + Dovecot.version() + ", mdbox, " + mail.description());
+    }
+
+    /// Notes the client's longest wait during the whole move.
+    ///
+    /// @return the seconds that the command took
+    private double move(RunningSample cluster, String user, int size, String to) throws IOException {
+        try (ImapClient imap = ImapClient.login(cluster.imap(1), user, Dovecot.PASSWORD, LIMIT);
+                ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            imap.select("INBOX");
+            change(imap); // The first commands of a process are slow.
+            long begun = System.nanoTime();
+            Future<?> moving = thread.submit(() -> cluster.command(LIMIT, "user", "move", user, "--to", to));
+            long longest = 0;
+            while (!moving.isDone()) {
+                LockSupport.parkNanos(BETWEEN_COMMANDS.toNanos());
+                longest = Math.max(longest, change(imap));
+            }
+            double seconds = (System.nanoTime() - begun) / 1e9;
+            moving.get();
+            note("longest wait with " + size + " messages, s", Math.max(longest, change(imap)) / 1e9);
+            return seconds;
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IOException("the move failed: " + e.getMessage(), e);
+        }
+    }
+
+    /// Sets a flag and clears it.
+    ///
+    /// @return the longer wait, in nanoseconds
+    private static long change(ImapClient imap) throws IOException {
+        long longest = 0;
+        for (String sign : List.of("+", "-")) {
+            long begun = System.nanoTime();
+            imap.store(false, "1", sign + "FLAGS.SILENT (Probe)");
+            longest = Math.max(longest, System.nanoTime() - begun);
+        }
+        return longest;
+    }
+
+    private double doveadm(Dovecot source) throws IOException {
+        try (Dovecot target = Dovecot.start(parent, OldMail.SETTINGS)) {
+            long begun = System.nanoTime();
+            ImportBench.run(
+                    ImportBench.doveadm(
+                            target, LARGE, "mdbox:" + source.folder().resolve("mail/" + LARGE)),
+                    target.folder().resolve("sync.log"));
+            return (System.nanoTime() - begun) / 1e9;
+        }
+    }
+
+    private void note(String name, double figure) {
+        figures.computeIfAbsent(name, _ -> new ArrayList<>()).add(figure);
+        spec.commandLine()
+                .getOut()
+                .printf("  turn     %s: %s%n", name, text(figure))
+                .flush();
+    }
+
+    private double median(String name) {
+        List<Double> sorted = figures.get(name).stream().sorted().toList();
+        return sorted.get(sorted.size() / 2);
+    }
+
+    private static String text(double number) {
+        return String.format(Locale.ROOT, "%.2f", number);
+    }
+}
