@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RunningSample;
@@ -117,9 +118,10 @@ final class MoveBench implements Callable<Integer> {
         OldMail mail = new OldMail();
         mail.fill(source.imap(), SMALL, SMALL_MESSAGES);
         mail.fill(source.imap(), LARGE, messages);
-        String rows = "address,password,virtual-server\n%s,%3$s,vs1\n%s,%3$s,vs1\n";
-        String list = Files.writeString(
-                        cluster.folder().resolve("accounts.csv"), rows.formatted(SMALL, LARGE, Dovecot.PASSWORD))
+        String rows = Stream.of(SMALL, LARGE)
+                .map(user -> user + "," + Dovecot.PASSWORD + ",vs1\n")
+                .collect(Collectors.joining("", "address,password,virtual-server\n", ""));
+        String list = Files.writeString(cluster.folder().resolve("accounts.csv"), rows)
                 .toString();
         cluster.command(LIMIT, "user", "import", list);
         cluster.command(

@@ -82,7 +82,7 @@ record ServerTemplate(VirtualServer model) {
 
     private SortedMap<String, String> properties(VirtualServer.Resource resource, String name) {
         SortedMap<String, String> properties = new TreeMap<>(resource.properties());
-        MailServices.PORTS.forEach(properties::remove);
+        properties.keySet().removeAll(MailServices.PORTS);
         properties.replaceAll((property, value) -> NAMING.contains(property) && value.startsWith(model.name() + ".")
                 ? name + value.substring(model.name().length())
                 : value);
