@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.DirectoryClient.Located;
 import org.posthouse.directory.DirectoryClient.Verified;
@@ -90,6 +91,14 @@ final class Locator implements AddressBook {
     @Override
     public ScramSalt salt(String user) throws IOException {
         return ask(limits.patience(), limits.attempt(), (node, atMost) -> DirectoryClient.salt(node, user, atMost));
+    }
+
+    @Override
+    public Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+        return ask(
+                limits.patience(),
+                limits.attempt(),
+                (node, atMost) -> DirectoryClient.delegated(node, user, address, atMost));
     }
 
     @Override

@@ -10,8 +10,8 @@ import org.posthouse.jmap.methods.RecordChanges;
 import org.posthouse.mailstore.records.VersionedKind;
 import org.posthouse.mailstore.records.VersionedRecords;
 
-/// A user's identities (RFC 8621 section 6): one for each address that the directory gives the user, which is stored
-/// only once it is changed, and those that the user has made.
+/// A user's identities (RFC 8621 section 6): one for each address that the directory gives or delegates to the user,
+/// which is stored only once it is changed, and those that the user has made.
 public final class Identities {
     public static final List<String> PROPERTIES =
             List.of("id", "name", "email", "replyTo", "bcc", "textSignature", "htmlSignature", "mayDelete");
@@ -31,6 +31,7 @@ public final class Identities {
         this.records = KIND.in(account.store(), account.user());
         this.user = account.user();
         this.profile = sending.profiles().apply(user);
+        profile.delegated().keySet().forEach(address -> given.putIfAbsent(id(address), address));
         this.suffix = suffix(addresses, profile);
     }
 
@@ -40,7 +41,10 @@ public final class Identities {
 
     /// The directory keeps no history: when it has changed, clients read all anew.
     private static String suffix(List<String> addresses, Sending.Profile profile) {
-        return "-" + Ids.digest(String.join(" ", addresses) + profile.name());
+        return "-"
+                + Ids.digest(String.join(" ", addresses)
+                        + profile.name()
+                        + (profile.delegated().isEmpty() ? "" : profile.delegated()));
     }
 
     /// Without reading them.
@@ -85,7 +89,8 @@ public final class Identities {
                 .findFirst()
                 .map(old -> old.deepCopy().put("id", id).put("email", address))
                 .orElseGet(() -> blank(id, address, false));
-        return profile.name().isEmpty() ? identity : identity.put("name", profile.name());
+        String name = profile.delegated().getOrDefault(address, profile.name());
+        return name.isEmpty() ? identity : identity.put("name", name);
     }
 
     /// With all defaults.

@@ -1,6 +1,7 @@
 package org.posthouse.jmap;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,8 +18,9 @@ public record Sending(
     /// What the directory contributes to a user's identities.
     ///
     /// @param formerly the user's addresses before renames, oldest first
-    public record Profile(String name, List<String> formerly) {
-        public static final Profile NONE = new Profile("", List.of());
+    /// @param delegated the names that go with the addresses that the user has as a delegate, by address
+    public record Profile(String name, List<String> formerly, Map<String, String> delegated) {
+        public static final Profile NONE = new Profile("", List.of(), Map.of());
     }
 
     /// For users without names.

@@ -10,6 +10,7 @@ import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.VacationReplies;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
@@ -36,17 +37,22 @@ public final class LocalSending {
                 new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
                 new Book(directory),
                 new Submitter.Intake(virtualServer, store, quotas, outgoing, Optional::empty, _ -> Optional.empty()));
-        return new Sending(
-                new SenderAddresses(directory)::of, () -> Optional.of(submitter), address -> Optional.ofNullable(
-                                directory.get().users().get(address))
-                        .map(user -> new Sending.Profile(user.displayName(), user.formerly()))
-                        .orElse(Sending.Profile.NONE));
+        SenderAddresses addresses = new SenderAddresses(directory);
+        return new Sending(addresses::of, () -> Optional.of(submitter), address -> Optional.ofNullable(
+                        directory.get().users().get(address))
+                .map(user -> new Sending.Profile(user.displayName(), user.formerly(), addresses.delegated(address)))
+                .orElse(Sending.Profile.NONE));
     }
 
     private record Book(Supplier<DirectoryImage> directory) implements AddressBook {
         @Override
         public RecipientPlace locate(String address) {
             return RecipientPlace.of(Directory.resolve(directory.get(), address));
+        }
+
+        @Override
+        public Optional<Delegates.Access> delegated(String user, String address) {
+            return new Delegates().sending(directory.get(), user, address);
         }
 
         @Override

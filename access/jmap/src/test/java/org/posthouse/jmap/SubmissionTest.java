@@ -120,6 +120,8 @@ class SubmissionTest extends WritingFixture {
                 null,
                 null,
                 new TreeMap<>(Map.of(ann.address(), 1)),
+                null,
+                null,
                 null);
         String email = draft(toBob());
         submit(email, envelope(alias, "a@far.example"), "");

@@ -7,7 +7,6 @@ import java.time.OffsetDateTime;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.MessageEditor;
@@ -112,11 +111,9 @@ final class DataCommand {
 
     private static Answer receive(SmtpSession session, Envelope envelope, MessageSink sink) throws IOException {
         sink.trace(TraceHeaders.of(session, envelope));
-        Function<Set<String>, String> missing = session.submits()
-                ? names ->
-                        TraceHeaders.missing(names, envelope, session.options().hostName())
-                : _ -> "";
-        HeaderFilter filter = new HeaderFilter(sink, session.submits() ? NOT_SUBMITTED : Set.of(SCAN_FIELD), missing);
+        SubmittedHeader header = new SubmittedHeader(session, envelope);
+        HeaderFilter filter =
+                new HeaderFilter(sink, session.submits() ? NOT_SUBMITTED : Set.of(SCAN_FIELD), header::missing);
         if (session.submits()) {
             filter.completeWith(LocalNames.of(session));
             filter.repairWith(new HeaderRepair(
@@ -153,21 +150,15 @@ final class DataCommand {
         if (refusal != null) {
             return refusal;
         }
-        if (session.role() == SmtpRole.SUBMISSION && session.user() != null) {
-            Authors.Verdict authors = Authors.check(filter.authors(), session);
-            Optional<Answer> foreign = authors.refusalFor(envelope.recipients());
-            if (foreign.isPresent()) {
-                return foreign.get();
-            }
-            if (authors.resent()) {
-                sink.attribute(Attributes.NONE.with(Attributes.RESENT));
-            }
+        filter.finish();
+        Optional<Answer> foreign = header.checkAuthors(filter.authors(), sink);
+        if (foreign.isPresent()) {
+            return foreign.get();
         }
         Answer signedOut = session.signedOut(); // a message may be under way for long
         if (signedOut != null) {
             return signedOut;
         }
-        filter.finish();
         sink.attribute(AuthorAttributes.of(filter.authors(), envelope));
         sink.client(session.conversation()::hungUp);
         return sink.finish(sha256.digest());

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.directory.Delegates;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.session.Login;
@@ -204,6 +205,11 @@ abstract sealed class DirectoryReception implements Reception permits StoreRecep
     @Override
     public final boolean maySendAs(String user, String address) throws IOException {
         return addresses.maySendAs(user, address);
+    }
+
+    @Override
+    public final Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+        return addresses.delegated(user, address);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.Trace;
+import org.posthouse.mailstore.Attributes;
 
 /// Tells the [Trace] what a session answers. Each method returns the answer that it was given.
 final class DoorTrace {
@@ -36,8 +37,16 @@ final class DoorTrace {
                         .map(Envelope.Recipient::address)
                         .distinct()
                         .toList(),
-                client(session) + (answer.positive() ? "" : ": " + answer));
+                client(session) + (answer.positive() ? principal(session) : ": " + answer));
         return answer;
+    }
+
+    private static String principal(SmtpSession session) {
+        return session.transaction()
+                .attributes()
+                .get(Attributes.SENT_FOR)
+                .map(", for "::concat)
+                .orElse("");
     }
 
     /// There is no message yet, so it gets an id of its own.

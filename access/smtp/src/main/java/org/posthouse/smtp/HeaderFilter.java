@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.posthouse.mail.HeaderRepair;
@@ -40,7 +40,7 @@ final class HeaderFilter {
 
     private final MessageSink sink;
     private final Set<String> unwanted;
-    private final Function<Set<String>, String> missing;
+    private final BiFunction<Set<String>, byte[], String> missing;
     private final Set<String> names = new HashSet<>();
     private final byte[] start = new byte[NAME_BYTES_MAX];
     private final ByteArrayOutputStream passed = new ByteArrayOutputStream(512);
@@ -54,8 +54,9 @@ final class HeaderFilter {
     private Place field; // REST or TAKEN_OUT, null before the first
 
     /// @param unwanted names of fields to take out, in lower case
-    /// @param missing is told the names of the fields that are there, in lower case, and gives the lines to add
-    HeaderFilter(MessageSink sink, Set<String> unwanted, Function<Set<String>, String> missing) {
+    /// @param missing is told the names of the fields that are there, in lower case, and the [#authors];
+    ///     gives the lines to add
+    HeaderFilter(MessageSink sink, Set<String> unwanted, BiFunction<Set<String>, byte[], String> missing) {
         this.sink = sink;
         this.unwanted = unwanted;
         this.missing = missing;
@@ -183,7 +184,7 @@ final class HeaderFilter {
 
     /// @param emptyLine whether the body is set apart already
     private void endHeader(boolean emptyLine) {
-        byte[] added = missing.apply(names).getBytes(StandardCharsets.UTF_8);
+        byte[] added = missing.apply(names, authors()).getBytes(StandardCharsets.UTF_8);
         passed.write(added, 0, added.length);
         if (!emptyLine) {
             passed.write(CR_LF, 0, CR_LF.length);

@@ -97,6 +97,9 @@ final class MailCommand {
         }
         try {
             return session.reception().maySendAs(session.user(), sender)
+                            || session.reception()
+                                    .delegated(session.user(), sender)
+                                    .isPresent()
                     ? null
                     : new Answer(553, "5.7.1", "this is not your address");
         } catch (IOException _) {

@@ -2,8 +2,10 @@ package org.posthouse.smtp;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
@@ -45,6 +47,13 @@ public interface Reception {
     ///
     /// @throws IOException if that cannot be learned now
     boolean maySendAs(String user, String address) throws IOException;
+
+    /// The grant by which a user may send from an address that is not their own.
+    ///
+    /// @throws IOException if that cannot be learned now
+    default Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+        return Optional.empty();
+    }
 
     /// As [AddressBook#mayPost].
     default boolean mayPost(String list, String sender, String account) throws IOException {

@@ -2,18 +2,21 @@ package org.posthouse.smtp;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.directory.Delegates;
 
 /// Lists the addresses under which a user may send, for a client to offer them.
 public final class SenderAddresses {
     private static final int ADDRESSES_MAX = 200;
 
     private final Supplier<DirectoryImage> directory;
+    private final Delegates delegates = new Delegates();
     private volatile Reversed reversed = new Reversed(new TreeMap<>(), Map.of());
 
     /// @param aliases that lead to an address directly, by that address
@@ -44,6 +47,20 @@ public final class SenderAddresses {
                 .limit(ADDRESSES_MAX - found.size())
                 .forEach(found::add);
         return found;
+    }
+
+    /// The same of the users, team mailboxes and lists for which the user is a delegate, each with its display name.
+    public Map<String, String> delegated(String user) {
+        DirectoryImage image = directory.get();
+        Map<String, String> names = new LinkedHashMap<>();
+        for (String principal : delegates.of(image, user).keySet()) {
+            DirectoryImage.User named = image.users().get(principal);
+            of(principal).stream()
+                    .filter(address -> delegates.sending(image, user, address).isPresent())
+                    .limit(ADDRESSES_MAX - names.size())
+                    .forEach(address -> names.put(address, named == null ? "" : named.displayName()));
+        }
+        return names;
     }
 
     private Map<String, List<String>> aliases() {

@@ -102,11 +102,12 @@ public final class Submitter {
                 .messageBytesMax(options.sizeBytesMax());
     }
 
-    /// Whether a user may write as an address.
+    /// Whether a user may write from an address: their own, or as a delegate.
     ///
     /// @throws IOException if the directory does not answer now
     public boolean maySendAs(String user, String address) throws IOException {
-        return reception.maySendAs(user, address);
+        return reception.maySendAs(user, address)
+                || reception.delegated(user, address).isPresent();
     }
 
     /// MAIL, and RCPT for each recipient. Changes nothing.
@@ -116,7 +117,7 @@ public final class Submitter {
     /// @throws StoreException if the store is not open here
     public Checked check(Client client, Path from, List<Path> to, Headers header, long size) {
         SmtpSession session = session(client, SmtpServer.Surroundings.real(), InputStream.nullInputStream());
-        Authors.Verdict authors = Authors.check(authors(header), session);
+        Authors.Verdict authors = Authors.check(authors(header), "", session);
         Optional<Answer> foreign = authors.refusal();
         if (foreign.isPresent()) {
             return new AuthorRefused(DoorTrace.mail(session, "FROM:<" + from.address() + ">", foreign.get()));

@@ -35,7 +35,7 @@ class HeaderFilterTest {
             @Override
             public void close() {}
         };
-        HeaderFilter filter = new HeaderFilter(sink, Set.of("bcc"), names -> {
+        HeaderFilter filter = new HeaderFilter(sink, Set.of("bcc"), (names, _) -> {
             seen.addAll(names);
             return added;
         });

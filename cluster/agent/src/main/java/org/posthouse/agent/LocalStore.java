@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -11,6 +12,7 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
+import org.posthouse.mailstore.Metadata;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSource;
@@ -98,7 +100,27 @@ final class LocalStore implements MailStore {
 
     @Override
     public List<Mailbox> grantedTo(String user) {
-        return names.shown(store().grantedTo(names.stored(user)));
+        List<String> teams = names.teams().teams(user, virtualServer);
+        return Stream.concat(
+                        names.shown(store().grantedTo(names.stored(user))).stream()
+                                .filter(mailbox -> !teams.contains(mailbox.user())),
+                        teams.stream().flatMap(team -> mailboxes(team).stream()))
+                .toList();
+    }
+
+    @Override
+    public List<String> teams(String user) {
+        return names.teams().teams(user);
+    }
+
+    @Override
+    public Metadata metadata() {
+        return new Metadata(source) {
+            @Override
+            public long accessVersion() {
+                return super.accessVersion() + names.teams().version();
+            }
+        };
     }
 
     @Override

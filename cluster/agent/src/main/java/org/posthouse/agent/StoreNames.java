@@ -28,6 +28,7 @@ final class StoreNames {
     private final Supplier<DirectoryImage> directory;
     private final Newest newest;
     private final Groups groups = new Groups();
+    private final TeamRights teams;
     private volatile Moved moved = new Moved(new TreeMap<>(), Map.of());
 
     /// The newest directory, which is this node's too when it returns.
@@ -45,6 +46,11 @@ final class StoreNames {
     StoreNames(Supplier<DirectoryImage> directory, Newest newest) {
         this.directory = directory;
         this.newest = newest;
+        this.teams = new TeamRights(directory);
+    }
+
+    TeamRights teams() {
+        return teams;
     }
 
     /// The name for a user whom a service names, or for an identifier of an access control list.
@@ -103,7 +109,8 @@ final class StoreNames {
     /// A mailbox as services are shown it.
     Mailbox shown(Mailbox mailbox) {
         String user = shown(mailbox.user());
-        if (user.equals(mailbox.user()) && mailbox.acl().entries().isEmpty()) {
+        Acl acl = teams.withMembers(user, shown(mailbox.acl()));
+        if (user.equals(mailbox.user()) && acl.entries().isEmpty()) {
             return mailbox;
         }
         return new Mailbox(
@@ -114,7 +121,7 @@ final class StoreNames {
                 mailbox.specialUse(),
                 mailbox.hasChildren(),
                 mailbox.subscribed(),
-                shown(mailbox.acl()));
+                acl);
     }
 
     private Acl shown(Acl acl) {

@@ -79,7 +79,8 @@ class StoreNamesTest {
     private static DirectoryImage with(DirectoryImage before, String address, String storeName) {
         var users = new TreeMap<>(before.users());
         users.put(address, new User(address, "hash", "vs1", true, 0, storeName));
-        return new DirectoryImage(before.domains(), users, before.aliases(), before.removed(), null, null, null, null);
+        return new DirectoryImage(
+                before.domains(), users, before.aliases(), before.removed(), null, null, null, null, null, null);
     }
 
     private static DirectoryImage without(DirectoryImage before, String address) {
@@ -87,7 +88,8 @@ class StoreNamesTest {
         User user = users.remove(address);
         var removed = new TreeMap<>(before.removed());
         removed.put(user.storedAs(), new Removed(user, 1, 0, false, ""));
-        return new DirectoryImage(before.domains(), users, before.aliases(), removed, null, null, null, null);
+        return new DirectoryImage(
+                before.domains(), users, before.aliases(), removed, null, null, null, null, null, null);
     }
 
     private <R> R run(Action<R> action) {
@@ -119,13 +121,27 @@ class StoreNamesTest {
                 new TreeMap<>(Map.of("example.org", new DirectoryImage.Domain("example.org"))),
                 new TreeMap<>(Map.of(
                         now,
-                        new User(now, "", "vs1", true, 0, BOB + "#5", 9, Optional.of(account), false, "", List.of()))),
+                        new User(
+                                now,
+                                "",
+                                "vs1",
+                                true,
+                                0,
+                                BOB + "#5",
+                                9,
+                                Optional.of(account),
+                                false,
+                                "",
+                                List.of(),
+                                false))),
                 image.aliases(),
                 null,
                 null,
                 null,
                 null,
-                new Providers(Optional.of(source), Optional.empty(), 1, List.of()));
+                new Providers(Optional.of(source), Optional.empty(), 1, List.of()),
+                null,
+                null);
         deliver(BOB);
         assertThat(messages(now)).isEqualTo(2);
     }

@@ -168,6 +168,7 @@ public final class GroupNames {
             case ProviderCommand.SetLdap _, ProviderCommand.SetOidc _, ProviderCommand.SyncLdapUsers _ -> command;
             case ProviderCommand.CacheLdapPassword _, ProviderCommand.ForgetLdapPassword _ -> command;
             case ProviderCommand.NoteOidcKeys _, ProviderCommand.NoteProviderProblem _ -> command;
+            case ProviderCommand.SyncLdapGroup _ -> command;
             // A restore names the virtual server as operators do, and users' rows stay as the backup has them.
             case RestoreCommand.RestoreSettings _, RestoreCommand.RestoreDirectory _ -> command;
             case RestoreCommand.RestoreResources _ -> command;

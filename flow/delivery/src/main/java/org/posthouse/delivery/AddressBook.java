@@ -3,6 +3,7 @@ package org.posthouse.delivery;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.directory.Redirect;
 import org.posthouse.login.Sasl.Credentials;
@@ -24,6 +25,13 @@ public interface AddressBook {
         return reached.contains(user)
                 || reached.contains(new Redirect(Redirect.Kind.MIGRATION, user).name())
                 || reached.contains(new Redirect(Redirect.Kind.FORWARD, user).name());
+    }
+
+    /// The grant by which a user may send from an address that is not their own.
+    ///
+    /// @throws IOException if it cannot be learned now
+    default Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+        return Optional.empty();
     }
 
     /// Whether a list takes a message. Where nobody can say so at the door, the transport gives it to the list's owner.

@@ -7,14 +7,11 @@ import static org.posthouse.scan.ScanAction.REFUSE;
 import static org.posthouse.scan.ScanAction.SUBJECT;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -263,7 +260,7 @@ final class ScannedDelivery implements Delivery {
             throws IOException {
         return archives.isEmpty()
                 ? store(head, likeness, message)
-                : store(head.alsoTo(archives), extended(likeness, archives.size()), message);
+                : store(head.alsoTo(archives), StoreDelivery.extended(likeness, archives.size()), message);
     }
 
     /// Only the virtual server that accepts a message journals it.
@@ -272,15 +269,6 @@ final class ScannedDelivery implements Delivery {
                 ? List.of()
                 : new JournalRules(scanner.policies().image())
                         .copies(head.sender(), head.recipients(), head.attributes());
-    }
-
-    /// Archives share the first recipient's key, which the front end will report as heard.
-    private static Action.Likeness extended(Action.Likeness likeness, int archives) {
-        List<UUID> keys = new ArrayList<>(likeness.keys());
-        if (!keys.isEmpty()) {
-            keys.addAll(Collections.nCopies(archives, keys.getFirst()));
-        }
-        return new Action.Likeness(keys, likeness.apart(), likeness.keptMillis());
     }
 
     private Outcome store(DeliveryHead head, Action.Likeness likeness, Body message) throws IOException {

@@ -2,8 +2,11 @@ package org.posthouse.delivery;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.delivery.rules.RuleDelivery;
 import org.posthouse.delivery.senders.UserSenders;
@@ -58,6 +61,20 @@ public final class StoreDelivery implements Delivery {
 
     @Override
     public Outcome finish(DeliveryHead head, Action.Likeness likeness) {
+        List<Action.Onward> sent = SentCopies.recipients(head.attributes());
+        return sent.isEmpty() ? commit(head, likeness) : commit(head.alsoTo(sent), extended(likeness, sent.size()));
+    }
+
+    /// Archives and Sent copies share the first recipient's key, which the front end will report as heard.
+    static Action.Likeness extended(Action.Likeness likeness, int added) {
+        List<UUID> keys = new ArrayList<>(likeness.keys());
+        if (!keys.isEmpty()) {
+            keys.addAll(Collections.nCopies(added, keys.getFirst()));
+        }
+        return new Action.Likeness(keys, likeness.apart(), likeness.keptMillis());
+    }
+
+    private Outcome commit(DeliveryHead head, Action.Likeness likeness) {
         String deliveryId = head.deliveryId();
         try {
             if (failure != null) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.posthouse.directory.FolderAddress;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.folders.PublicFolders;
+import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
@@ -18,23 +19,29 @@ import org.posthouse.mailstore.StoreException;
 /// Into which mailboxes recipients get a message, and whether those have room.
 public final class Targets {
     private static final String JUNK = "Junk";
-    private static final String JUNK_USE = "\\Junk";
+    private static final String SENT = "Sent";
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     private Targets() {}
 
-    /// A public folder, or INBOX, or for junk the mailbox of that use (RFC 6154), which is made if there is none.
+    /// A public folder, or INBOX, or for junk and [SentCopies] the mailbox of that use (RFC 6154), which is made if
+    /// there is none.
     ///
     /// @throws StoreException if the store is not open here
     public static List<Action.Target> of(
             MailStore store, String deliveryId, List<String> users, Attributes attributes) {
+        if (SentCopies.isCopy(attributes)) {
+            return users.stream()
+                    .map(user -> new Action.Target(user, findOrCreate(store, user, SENT), Flags.of(Flags.SEEN)))
+                    .toList();
+        }
         boolean junk = attributes.has(Attributes.JUNK);
         return users.stream()
                 .map(user -> FolderAddress.of(user)
                         .map(address -> new Action.Target(
                                 Mailbox.PUBLIC, folder(store, address, deliveryId, attributes), attributes.flags()))
-                        .orElseGet(
-                                () -> new Action.Target(user, junk ? junk(store, user) : "INBOX", attributes.flags())))
+                        .orElseGet(() -> new Action.Target(
+                                user, junk ? findOrCreate(store, user, JUNK) : "INBOX", attributes.flags())))
                 .toList();
     }
 
@@ -91,24 +98,31 @@ public final class Targets {
         return room ? Optional.empty() : Optional.of(Answer.OVER_QUOTA);
     }
 
-    private static String junk(MailStore store, String user) {
-        List<Mailbox> all = store.mailboxes(user);
-        return all.stream()
-                .filter(mailbox -> mailbox.specialUse().contains(JUNK_USE))
-                .findFirst()
-                .or(() -> store.mailbox(user, JUNK))
-                .map(Mailbox::name)
-                .orElseGet(() -> createJunk(store, user));
+    /// A user's folder for sent mail.
+    static Optional<Mailbox> sent(MailStore store, String user) {
+        return find(store, user, SENT);
     }
 
-    private static String createJunk(MailStore store, String user) {
+    /// @param name of the folder, and without its backslash of the special use
+    private static Optional<Mailbox> find(MailStore store, String user, String name) {
+        return store.mailboxes(user).stream()
+                .filter(mailbox -> mailbox.specialUse().contains("\\" + name))
+                .findFirst()
+                .or(() -> store.mailbox(user, name));
+    }
+
+    private static String findOrCreate(MailStore store, String user, String name) {
+        return find(store, user, name).map(Mailbox::name).orElseGet(() -> create(store, user, name));
+    }
+
+    private static String create(MailStore store, String user, String name) {
         try {
-            Action.Created _ = store.execute(CommandId.NONE, new Action.Create(user, JUNK, JUNK_USE), DEADLINE);
+            Action.Created _ = store.execute(CommandId.NONE, new Action.Create(user, name, "\\" + name), DEADLINE);
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.MAILBOX_EXISTS) {
                 throw e;
             }
         }
-        return JUNK;
+        return name;
     }
 }

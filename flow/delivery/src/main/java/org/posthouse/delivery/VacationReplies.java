@@ -122,6 +122,7 @@ public final class VacationReplies implements Outgoing {
     /// Whether the envelope allows an automatic reply.
     public static boolean mayAnswer(String sender, Attributes attributes) {
         return !attributes.has(Attributes.JUNK)
+                && !SentCopies.isCopy(attributes)
                 && !attributes.senderSuspect()
                 && !AutomaticMail.isFrom(SenderTags.strip(sender));
     }

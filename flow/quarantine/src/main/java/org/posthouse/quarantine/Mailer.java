@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.mail.SystemMail;
@@ -48,7 +49,8 @@ record Mailer(Quarantine quarantine, Site site) {
         Map<Boolean, List<Action.Onward>> direct = recipients.stream()
                 .collect(Collectors.partitioningBy(
                         each -> isHere(each.user()) && (!needsQueue(each) || !site.hasTransport())));
-        if (!direct.get(false).stream().allMatch(JournalRules::isArchive) && !site.hasTransport()) {
+        if (!direct.get(false).stream().allMatch(each -> JournalRules.isArchive(each) || SentCopies.isCopy(each))
+                && !site.hasTransport()) {
             throw new IllegalArgumentException(
                     site.virtualServer() + " has no transport, and reaches only its own users");
         }

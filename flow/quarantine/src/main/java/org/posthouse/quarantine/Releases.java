@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Incident;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
@@ -77,9 +78,11 @@ record Releases(Quarantine quarantine, Mailer mailer) {
             mailer.send(
                     message.incident().id() + "." + DeliveryIds.of(cause).substring(0, 12),
                     sender,
-                    Stream.concat(
-                                    recipients.stream(),
-                                    mailer.site().journal().copies(sender, recipients, attributes).stream())
+                    Stream.of(
+                                    recipients,
+                                    mailer.site().journal().copies(sender, recipients, attributes),
+                                    SentCopies.recipients(attributes))
+                            .flatMap(List::stream)
                             .toList(),
                     attributes.without(Attributes.JUNK).with(mark(message)),
                     body.stream(0, body.length()));

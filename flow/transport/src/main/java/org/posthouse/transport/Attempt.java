@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.directory.Addresses;
@@ -46,6 +48,7 @@ final class Attempt {
     private static final int FAILURES_MAX = 100;
     private static final int INSIST_MAX = 1000;
     private static final Duration INSIST_EVERY = Duration.ofMillis(500);
+    private static final Told UNREACHED = Told.here(451, "4.4.1", "the mailbox could not be reached");
 
     private final MailStore store;
     private final AddressBook addresses;
@@ -135,6 +138,10 @@ final class Attempt {
             if (JournalRules.isArchive(each) && journal(each)) {
                 return;
             }
+            if (SentCopies.isCopy(each)) {
+                fileSentCopy(each);
+                return;
+            }
             Optional<Redirect> release = Redirect.of(each.user()).filter(Redirect::releases);
             if (release.isPresent()) {
                 try (InputStream text = new BodyStream(store.bodies().open(message.bodyId()), message.length())) {
@@ -183,6 +190,19 @@ final class Attempt {
         return report.isPresent();
     }
 
+    /// A list has no Sent folder, nor has a user who was removed meanwhile.
+    private void fileSentCopy(Action.Onward copy) {
+        Optional<User> owner = redirects.user(copy.address());
+        Optional<Answer> answer = owner.flatMap(user -> onward.fileSent(message, user));
+        if (owner.isEmpty() || answer.filter(Answer::positive).isPresent()) {
+            passed(List.of(copy.user()), Optional.empty());
+        } else if (answer.isEmpty() || answer.get().temporary()) {
+            left.put(copy, answer.map(told -> new Told(told, "")).orElse(UNREACHED));
+        } else {
+            fail(copy, new Told(answer.get(), ""), false);
+        }
+    }
+
     private static boolean leadsTo(RecipientPlace.Local place, Predicate<Redirect> wanted) {
         return place.outside().stream()
                 .flatMap(name -> Redirect.of(name).stream())
@@ -193,8 +213,7 @@ final class Attempt {
         List<String> users = some.stream().map(Action.Onward::user).toList();
         Optional<Answer> answer = onward.bring(message, server, users);
         if (answer.isEmpty() || answer.get().temporary()) {
-            Told why = answer.map(told -> new Told(told, server))
-                    .orElse(Told.here(451, "4.4.1", "the mailbox could not be reached"));
+            Told why = answer.map(told -> new Told(told, server)).orElse(UNREACHED);
             LOG.info("delivery of {} to {} deferred: {}", message.deliveryId(), server, why);
             some.forEach(each -> left.put(each, why));
         } else if (answer.get().positive()) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.posthouse.cluster.flow.Connector;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -54,10 +55,13 @@ final class Deliveries {
                         DEADLINE);
     }
 
-    /// What is tried in one attempt: a domain, or by itself an archive, a full mailbox or a blind copy.
+    /// What is tried in one attempt: a domain, or by itself an archive, a Sent copy, a full mailbox or a blind copy.
     static String destination(Action.Onward whom) {
         if (JournalRules.isArchive(whom)) {
             return "journal " + whom.user();
+        }
+        if (SentCopies.isCopy(whom)) {
+            return "copy " + whom.user();
         }
         return QueueView.domain(whom)
                 + (whom.attributes().has(Attributes.AWAITS_ROOM) ? " full " + whom.user() : "")

@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.RoomCheck;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.directory.Redirects;
 import org.posthouse.link.Link;
 import org.posthouse.mail.Octets;
@@ -62,9 +64,31 @@ final class Onward {
                 message.length() + field.length,
                 BouncedOriginal.without(message.attributes()),
                 out -> copy(message, field, out));
+        return handOver(sent, first.attributes().has(Attributes.AWAITS_ROOM));
+    }
+
+    /// Tries once to put one of the [SentCopies] into a user's Sent folder. It has an id of its own, since that user
+    /// may also be a recipient.
+    Optional<Answer> fileSent(Queued message, User user) {
+        String account = message.attributes().get(Attributes.ACCOUNT).orElse("");
+        byte[] field = (SentCopies.SENT_BY + ": " + account + "\r\n").getBytes(StandardCharsets.UTF_8);
+        return handOver(
+                new HandOver.Message(
+                        message.deliveryId() + ".sent",
+                        user.virtualServer(),
+                        message.sender(),
+                        List.of(user.address()),
+                        message.stamp(),
+                        message.length() + field.length,
+                        SentCopies.attributes(),
+                        out -> copy(message, field, out)),
+                false);
+    }
+
+    private Optional<Answer> handOver(HandOver.Message sent, boolean awaitsRoom) {
+        String virtualServer = sent.virtualServer();
         try {
-            Optional<Answer> refusal =
-                    first.attributes().has(Attributes.AWAITS_ROOM) ? checkRoom(sent) : Optional.empty();
+            Optional<Answer> refusal = awaitsRoom ? checkRoom(sent) : Optional.empty();
             if (refusal.isPresent()) {
                 return refusal.map(answer -> answer.temporary() ? FULL : answer);
             }
@@ -80,7 +104,7 @@ final class Onward {
             Optional<Link> owner = ways.owner(virtualServer);
             return owner.isEmpty() ? Optional.empty() : HandOver.to(owner.get(), sent, ATTEMPT);
         } catch (StoreException | IOException e) {
-            LOG.info("delivery of {} to {} deferred: {}", message.deliveryId(), virtualServer, e.toString());
+            LOG.info("delivery of {} to {} deferred: {}", sent.deliveryId(), virtualServer, e.toString());
             return Optional.empty();
         }
     }

@@ -22,9 +22,11 @@ import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.change.UserImportCommand;
+import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DomainView;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.compliance.RetentionRule;
 import org.posthouse.compliance.UserSet;
@@ -91,6 +93,15 @@ public record CommandRules(Caller caller, ClusterImage image) {
                 Stream.of(Needs.people(c.address(), c.owner().orElse("")));
             case AddressingCommand.ChangeMembers c -> Stream.of(Needs.people(c.address()));
             case AddressingCommand.RemoveList c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.AddTeamMailbox c -> granting(c.address(), c.members());
+            case AddressingCommand.ConvertToTeamMailbox c ->
+                Stream.concat(
+                        granting(c.address(), c.members()),
+                        Stream.of(new Needs(Permission.READ_MAIL, List.of(c.address()), List.of(), true)));
+            case AddressingCommand.ChangeTeam c -> granting(c.address(), c.joining());
+            case AddressingCommand.EndTeamMailbox c -> Stream.of(Needs.people(c.address()));
+            case AddressingCommand.SetSendRight c ->
+                granting(c.address(), c.right() == SendRight.NONE ? List.of() : c.delegates());
             case Command.AddDomain _, Command.SetDomainProperty _, Command.RemoveDomain _ -> Stream.of(Needs.CLUSTER);
             case AddressingCommand.ReportHourlyLimit _, UserImportCommand.RenewPassword _ -> Stream.of(Needs.CLUSTER);
             case AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ -> Stream.of(Needs.CLUSTER);
@@ -99,6 +110,16 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _ -> Stream.of(Needs.CLUSTER);
         };
+    }
+
+    /// An LDAP group may have users of any domain. Whoever manages an address may revoke any grant for it.
+    private static Stream<Needs> granting(String address, List<String> grantees) {
+        return Stream.concat(
+                Stream.of(Needs.people(address)),
+                grantees.stream()
+                        .map(each -> Delegation.ldapGroup(each).isPresent()
+                                ? Needs.CLUSTER
+                                : new Needs(Permission.MANAGE_PEOPLE, List.of(), List.of(each), false)));
     }
 
     /// A rule deletes mail of all users in its scope.

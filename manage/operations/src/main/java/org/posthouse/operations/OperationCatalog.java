@@ -43,6 +43,8 @@ import org.posthouse.operations.people.AppPasswordOperations;
 import org.posthouse.operations.people.ForwardOperations;
 import org.posthouse.operations.people.ImportOperations;
 import org.posthouse.operations.people.MailingListOperations;
+import org.posthouse.operations.people.SendAsOperations;
+import org.posthouse.operations.people.TeamMailboxOperations;
 import org.posthouse.operations.people.UserDetailOperations;
 import org.posthouse.operations.people.UserFileOperations;
 import org.posthouse.operations.people.UserMoveOperations;
@@ -85,6 +87,8 @@ public final class OperationCatalog {
             ForwardOperations.class,
             ImportOperations.class,
             MailingListOperations.class,
+            SendAsOperations.class,
+            TeamMailboxOperations.class,
             UserOperations.class,
             UserDetailOperations.class,
             UserFileOperations.class,

@@ -18,6 +18,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.RestrictedRole;
+import org.posthouse.cluster.directory.Delegations;
+import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.cluster.directory.Providers;
@@ -100,11 +102,22 @@ public final class NodeProviders implements ProviderCluster, LinkService {
             }
         });
         repeat("ldap-probe", () -> providers().ldap().map(_ -> PROBE_EVERY), passwords::probe);
-        repeat(
-                "ldap-sync",
-                () -> coordinated().ldap().map(source -> Duration.ofSeconds(source.syncSeconds())),
-                () -> sync.run(Set.of()));
+        repeat("ldap-sync", () -> coordinated().ldap().map(this::syncPause), () -> sync.run(Set.of()));
         repeat("oidc-keys", () -> coordinated().oidc().map(_ -> KEYS_EVERY), tokens::refresh);
+    }
+
+    /// A group that was just granted something does not wait for the next regular sync, unless the directory is away.
+    private Duration syncPause(LdapSource source) {
+        DirectoryImage directory = image().directory();
+        boolean unread = !directory.ldapGroups().keySet().containsAll(Delegations.ldapGroups(directory));
+        return Duration.ofSeconds(
+                unread
+                                && directory
+                                        .providers()
+                                        .problem(Providers.Kind.LDAP_AWAY)
+                                        .isEmpty()
+                        ? 1
+                        : source.syncSeconds());
     }
 
     private void tellWrong(String fingerprint, Duration term) {

@@ -35,6 +35,7 @@ public final class Directory {
     private final Redirects redirects;
     private final Supplier<Registry> registry;
     private final ForeignDomains foreign = new ForeignDomains();
+    private final Delegates delegates = new Delegates();
 
     /// The newest image, by a linearizable read of the cluster group.
     public interface Newest {
@@ -144,6 +145,14 @@ public final class Directory {
         return known.isPresent()
                 ? known
                 : Optional.ofNullable(newest.read().users().get(address)).filter(User::enabled);
+    }
+
+    /// The grant by which a user may send from somebody else's address.
+    ///
+    /// @throws IOException as [#enabled]
+    public Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+        Optional<Delegates.Access> known = delegates.sending(local.get(), user, address);
+        return known.isPresent() ? known : delegates.sending(newest.read(), user, address);
     }
 
     /// Who logs in by a name, as far as this node knows.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.link.Link;
 import org.posthouse.link.Opening;
 import org.posthouse.login.Sasl.Credentials;
@@ -75,6 +76,20 @@ public final class DirectoryClient {
             case "malformed" -> Located.none(Kind.MALFORMED);
             default -> throw new IOException(node.peer() + " sent an unexpected response to 'locate': " + answer);
         };
+    }
+
+    /// Asks a node [Directory#delegated].
+    ///
+    /// @throws IOException if this node cannot say now: ask another, or later
+    public static Optional<Delegates.Access> delegated(Link node, String user, String address, Duration deadline)
+            throws IOException {
+        Map<String, String> fields = Map.of("address", address, DirectoryService.DELEGATE, user);
+        String[] words = call(node, DirectoryService.LOCATE, fields, new byte[0], deadline)
+                .split(" ", 4);
+        return words[0].equals(DirectoryService.GRANTED)
+                ? Optional.of(
+                        new Delegates.Access(words[3], Boolean.parseBoolean(words[2]), SendRight.valueOf(words[1])))
+                : Optional.empty();
     }
 
     /// Asks a node [Redirects#mayPost].

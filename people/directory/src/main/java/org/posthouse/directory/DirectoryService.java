@@ -15,6 +15,8 @@ import org.posthouse.login.Secret;
 
 /// Answers front ends: call `locate` (field `address`), call `verify` (fields `user` and `kind`, the secret of
 /// that kind as request), call `salt` (field `user`), and call `signed-in` (fields `user` and `generation`).
+/// With the field `delegate`, `locate` tells instead whether that user may send from the address; a node of an
+/// earlier release ignores the field, and so grants nothing.
 /// With the field `client`, an address or `""`, `verify` also tells the generation of the user's sessions.
 /// An answer that cannot be given now is an exception, which reaches the caller as
 /// [org.posthouse.link.RemoteException]; [DirectoryClient] is the other side.
@@ -33,6 +35,8 @@ public final class DirectoryService implements LinkService {
     public static final String SIGNED_IN = "signed-in";
 
     static final String CLIENT = "client";
+    static final String DELEGATE = "delegate";
+    static final String GRANTED = "granted";
 
     private final Directory directory;
     private final LoginGuard guard;
@@ -47,7 +51,10 @@ public final class DirectoryService implements LinkService {
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
         String answer =
                 switch (head.kind()) {
-                    case LOCATE -> located(directory.resolve(head.field("address")));
+                    case LOCATE ->
+                        head.fields().containsKey(DELEGATE)
+                                ? delegated(directory.delegated(head.field(DELEGATE), head.field("address")))
+                                : located(directory.resolve(head.field("address")));
                     case VERIFY ->
                         verified(
                                 guard.logIn(credentials(head, request)),
@@ -76,6 +83,11 @@ public final class DirectoryService implements LinkService {
             case Resolution.Disabled() -> "disabled";
             case Resolution.Malformed() -> "malformed";
         };
+    }
+
+    private static String delegated(Optional<Delegates.Access> grant) {
+        return grant.map(access -> GRANTED + " " + access.send() + " " + access.member() + " " + access.principal())
+                .orElse("none");
     }
 
     private static String place(Resolution.Local local) {

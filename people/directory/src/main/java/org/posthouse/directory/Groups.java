@@ -29,7 +29,7 @@ public final class Groups {
         return now.members.computeIfAbsent(list, _ -> members(image, list)).contains(user);
     }
 
-    private static Set<String> members(DirectoryImage image, String list) {
+    static Set<String> members(DirectoryImage image, String list) {
         Recipients found = new Recipients(image.withoutForwards(), Recipients.Through.LISTS);
         found.add(list);
         return found.users().stream().filter(User::enabled).map(User::address).collect(Collectors.toUnmodifiableSet());

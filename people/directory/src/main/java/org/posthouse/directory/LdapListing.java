@@ -1,7 +1,6 @@
 package org.posthouse.directory;
 
 import com.unboundid.asn1.ASN1OctetString;
-import com.unboundid.ldap.sdk.DN;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPConnection;
@@ -27,10 +26,12 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
+import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.wire.LogText;
 
@@ -44,9 +45,6 @@ final class LdapListing {
     private static final Duration WITHIN = Duration.ofMinutes(5);
     private static final Pattern DECORATION = Pattern.compile("(?i)^smtp:|\\.$");
 
-    /// Active Directory's matching rule for membership through other groups.
-    private static final String IN_CHAIN = "1.2.840.113556.1.4.1941";
-
     private final LDAPConnection connection;
     private final LdapSchema schema;
     private final DirectoryImage image;
@@ -58,6 +56,8 @@ final class LdapListing {
     private final long deadline = System.nanoTime() + WITHIN.toNanos();
     private final List<Group> groups = new ArrayList<>();
     private final SortedMap<String, LdapEntry> entries = new TreeMap<>();
+    private final LdapGroups groupReader;
+    private final SortedMap<String, LdapGroup> grantedGroups = new TreeMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
     /// @param members normalised DNs
@@ -71,6 +71,7 @@ final class LdapListing {
         this.now = now;
         schema = new LdapSchema(source.search(), LdapDialect.of(connection));
         known = image.ldapUsers();
+        groupReader = new LdapGroups(connection, this::search, deadline);
         for (LdapSource.GroupPlacement placement : source.placements()) {
             groups.add(group(placement));
         }
@@ -84,6 +85,18 @@ final class LdapListing {
         if (!missing.isEmpty()) {
             search(Filter.createORFilter(missing), this::take);
         }
+        for (String dn : Delegations.ldapGroups(image)) {
+            LdapGroup group = groupReader.read(dn);
+            grantedGroups.put(dn, group);
+            if (!group.problem().isEmpty()) {
+                notes.add("group " + dn + " counts as empty: " + group.problem());
+            }
+        }
+    }
+
+    /// The groups that are members of team mailboxes or delegates, by DN.
+    SortedMap<String, LdapGroup> grantedGroups() {
+        return grantedGroups;
     }
 
     /// By id.
@@ -137,21 +150,13 @@ final class LdapListing {
         Set<String> members = new HashSet<>();
         if (group.hasAttribute(LdapSchema.GUID)) { // Active Directory lists 1,500 members at most
             search(
-                    Filter.createExtensibleMatchFilter("memberOf", IN_CHAIN, false, group.getDN()),
-                    member -> members.add(normalised(member.getDN())));
+                    Filter.createExtensibleMatchFilter("memberOf", LdapGroups.IN_CHAIN, false, group.getDN()),
+                    member -> members.add(LdapGroups.normalised(member.getDN())));
         }
         Stream.of("member", "uniqueMember")
                 .flatMap(name -> LdapSchema.values(group, name).stream())
-                .forEach(dn -> members.add(normalised(dn)));
+                .forEach(dn -> members.add(LdapGroups.normalised(dn)));
         return new Group(members, Set.copyOf(LdapSchema.values(group, "memberUid")), placement.virtualServer());
-    }
-
-    private static String normalised(String dn) {
-        try {
-            return DN.normalize(dn);
-        } catch (LDAPException _) {
-            return dn;
-        }
     }
 
     private void take(Entry entry) {
@@ -191,6 +196,7 @@ final class LdapListing {
         String forward = forward(entry, address, aliases);
         if (!contact || !forward.isEmpty()) {
             LdapEntry.State state = state(entry, id.get(), address);
+            groupReader.addUser(entry, id.get());
             entries.put(
                     id.get(),
                     new LdapEntry(
@@ -267,7 +273,7 @@ final class LdapListing {
     }
 
     private String virtualServer(Entry entry) {
-        String dn = groups.isEmpty() ? "" : normalised(entry.getDN());
+        String dn = groups.isEmpty() ? "" : LdapGroups.normalised(entry.getDN());
         return groups.stream()
                 .filter(group -> group.members().contains(dn)
                         || LdapSchema.values(entry, "uid").stream().anyMatch(group.uids()::contains))

@@ -6,10 +6,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.coordinator.LdapPlan;
+import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.Providers;
 
@@ -71,6 +73,12 @@ public final class LdapSync {
             throw e;
         }
         submit(providers.revision(), planned.steps());
+        for (var group : planned.groups().entrySet()) {
+            if (!group.getValue().equals(image.directory().ldapGroups().get(group.getKey()))) {
+                cluster.submit(
+                        new ProviderCommand.SyncLdapGroup(providers.revision(), group.getKey(), group.getValue()));
+            }
+        }
         cluster.note(providers.revision(), Providers.Kind.LDAP_AWAY, "");
         cluster.note(
                 providers.revision(), Providers.Kind.LDAP_HELD, planned.report().held());
@@ -85,7 +93,8 @@ public final class LdapSync {
         return plan(cluster.image().named(), source, flags).report();
     }
 
-    private record Planned(List<LdapPlan.Step> steps, Report report, String missingRight) {}
+    private record Planned(
+            List<LdapPlan.Step> steps, Report report, String missingRight, Map<String, LdapGroup> groups) {}
 
     private Planned plan(ClusterImage image, LdapSource source, Set<Flag> flags) throws IOException {
         LdapServers servers = new LdapServers(source.connection(), cluster, timeout);
@@ -101,7 +110,8 @@ public final class LdapSync {
         return new Planned(
                 plan.steps(),
                 new Report(listing.entries().size(), changes.size(), cut(changes), cut(notes), plan.held()),
-                listing.missingRight());
+                listing.missingRight(),
+                listing.grantedGroups());
     }
 
     private static List<String> cut(List<String> lines) {

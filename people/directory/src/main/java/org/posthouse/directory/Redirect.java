@@ -24,6 +24,8 @@ public record Redirect(Kind kind, String address) {
         BACKUP,
         /// An archive that gets a journal report on the message.
         JOURNAL,
+        /// The Sent folder of a user or team mailbox from whose address a delegate has sent the message.
+        SENT,
         /// A [ReleaseAddress].
         RELEASE;
 
@@ -82,6 +84,7 @@ public record Redirect(Kind kind, String address) {
             case ALIAS -> "the alias " + address;
             case LIST -> "the list " + address;
             case JOURNAL -> "the journal at " + address;
+            case SENT -> "the Sent folder of " + address;
             case RELEASE -> "the quarantine at " + address;
             case BOUNCE -> "the way back to " + address;
             case BACKUP -> "the backup MX for " + address;

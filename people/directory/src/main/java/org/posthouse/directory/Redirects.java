@@ -37,6 +37,7 @@ public final class Redirects {
             },
             InstantSource.system());
 
+    private final Delegates delegates = new Delegates();
     private final Supplier<ClusterImage> local;
     private final Directory.Newest newest;
     private final SrsKey key;
@@ -133,7 +134,7 @@ public final class Redirects {
                                 Optional.of(list.owner()),
                                 Optional.of(list));
             }
-            case RELEASE, JOURNAL -> new Expanded(List.of(), Optional.empty(), Optional.empty());
+            case RELEASE, JOURNAL, SENT -> new Expanded(List.of(), Optional.empty(), Optional.empty());
             case BOUNCE -> {
                 String user = image.currentAddress(Addresses.spelledAsIn(image, address.toLowerCase(Locale.ROOT)));
                 yield new Expanded(List.of(image.has(user) ? user : address), Optional.empty(), Optional.empty());
@@ -194,7 +195,16 @@ public final class Redirects {
         return mayPost(local.get().directory(), list, sender, account) || mayPost(newest.read(), list, sender, account);
     }
 
-    private static boolean mayPost(DirectoryImage image, String address, String sender, String loggedIn) {
+    /// A delegate may also post what the address in the envelope may.
+    private boolean mayPost(DirectoryImage image, String list, String sender, String account) {
+        return takesFrom(image, list, sender, account)
+                || delegates
+                        .sending(image, image.currentAddress(account), sender)
+                        .filter(grant -> takesFrom(image, list, sender, grant.principal()))
+                        .isPresent();
+    }
+
+    private static boolean takesFrom(DirectoryImage image, String address, String sender, String loggedIn) {
         String account = image.currentAddress(loggedIn);
         MailingList list = image.lists().get(address);
         if (list == null) {

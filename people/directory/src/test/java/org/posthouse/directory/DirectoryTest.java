@@ -96,8 +96,8 @@ class DirectoryTest {
                                 list, "user2@example.org", MailingList.Posting.USERS, List.of(), List.of(member))));
         var forwards = new TreeMap<>(
                 Map.of("user1@example.org", new Forward("user1@example.org", List.of("user2@example.org"), false)));
-        var image =
-                new DirectoryImage(known.domains(), known.users(), known.aliases(), null, forwards, lists, null, null);
+        var image = new DirectoryImage(
+                known.domains(), known.users(), known.aliases(), null, forwards, lists, null, null, null, null);
         Groups groups = new Groups();
         assertThat(groups.has(image, "outer@example.org", "user1@example.org")).isTrue();
         assertThat(groups.has(image, "outer@example.org", "user2@example.org")).isFalse();

@@ -20,6 +20,9 @@ public record Attributes(SortedMap<String, String> all) {
     /// A flag: the [#ACCOUNT] passed on somebody else's message, so From is not authenticated.
     public static final String RESENT = "resent";
 
+    /// The user, team mailbox or list from whose address the [#ACCOUNT] wrote as its delegate.
+    public static final String SENT_FOR = "sent-for";
+
     /// The IP address of a client in `relay-networks`, which sent the message without logging in.
     public static final String RELAY_CLIENT = "relay-client";
     /// A flag: it leaves in verified TLS or not at all (RFC 8689).

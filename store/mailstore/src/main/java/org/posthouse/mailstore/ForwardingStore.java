@@ -40,6 +40,11 @@ public abstract class ForwardingStore implements MailStore {
     }
 
     @Override
+    public List<String> teams(String user) {
+        return behind.teams(user);
+    }
+
+    @Override
     public List<Mailbox> mailboxes(String user) {
         return behind.mailboxes(user);
     }

@@ -47,6 +47,12 @@ public interface MailStore {
         return false;
     }
 
+    /// The addresses of the team mailboxes that a user is a member of, on any virtual server. Their folders show the
+    /// members in [Mailbox#acl], and are among [#grantedTo].
+    default List<String> teams(String user) {
+        return List.of();
+    }
+
     /// A user's mailboxes, INBOX first, then by name. A user who was never named has an INBOX and nothing else.
     ///
     /// @param user an address, [Mailbox#SHARED] or [Mailbox#PUBLIC]

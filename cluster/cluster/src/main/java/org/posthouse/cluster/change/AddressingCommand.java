@@ -5,12 +5,15 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.coordinator.AddressingDecisions;
 import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.coordinator.DelegationDecisions;
 import org.posthouse.cluster.coordinator.DomainAliasDecisions;
 import org.posthouse.cluster.coordinator.UserNameDecisions;
+import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.cluster.directory.SendRight;
 
-/// What is wanted of names, domain aliases, forwards, lists and hourly limits.
+/// What is wanted of names, domain aliases, forwards, lists, hourly limits, team mailboxes and send-as.
 public sealed interface AddressingCommand extends Command.Family {
     /// Forwards a user's mail, in place of any forward before.
     record SetForward(Forward forward) implements AddressingCommand {}
@@ -53,6 +56,32 @@ public sealed interface AddressingCommand extends Command.Family {
     /// Adds a domain that mirrors another.
     record AddDomainAlias(String name, String of) implements AddressingCommand {}
 
+    /// Makes a team mailbox. Here and below, members and delegates are grantees as a [Delegation] has them.
+    ///
+    /// @param displayName `""` for none
+    record AddTeamMailbox(
+            String address,
+            Optional<String> virtualServer,
+            long quotaBytes,
+            String displayName,
+            List<String> members,
+            SendRight membersSend)
+            implements AddressingCommand {}
+
+    /// Makes one of a user.
+    record ConvertToTeamMailbox(String address, List<String> members, SendRight membersSend)
+            implements AddressingCommand {}
+
+    /// Changes its members, or how they send.
+    record ChangeTeam(String address, List<String> joining, List<String> leaving, Optional<SendRight> membersSend)
+            implements AddressingCommand {}
+
+    /// Makes it a user who cannot log in yet.
+    record EndTeamMailbox(String address) implements AddressingCommand {}
+
+    /// Lets delegates send from the address of a user, team mailbox or list; [SendRight#NONE] revokes that.
+    record SetSendRight(String address, List<String> delegates, SendRight right) implements AddressingCommand {}
+
     /// An owner holds an account's mail.
     record ReportHourlyLimit(String address) implements AddressingCommand {}
 
@@ -61,6 +90,8 @@ public sealed interface AddressingCommand extends Command.Family {
         return switch (this) {
             case SetForward _, RemoveForward _, AddList _, SetList _, ChangeMembers _, RemoveList _ -> Origin.OPERATOR;
             case SetHourlyLimit _, RenameUser _, SetDisplayName _, AddDomainAlias _ -> Origin.OPERATOR;
+            case AddTeamMailbox _, ConvertToTeamMailbox _, ChangeTeam _, EndTeamMailbox _ -> Origin.OPERATOR;
+            case SetSendRight _ -> Origin.OPERATOR;
             case ReportHourlyLimit _ -> Origin.NODE;
         };
     }
@@ -78,6 +109,11 @@ public sealed interface AddressingCommand extends Command.Family {
             case RenameUser c -> UserNameDecisions.rename(image, c);
             case SetDisplayName c -> UserNameDecisions.setDisplayName(image, c);
             case AddDomainAlias c -> DomainAliasDecisions.add(image, c);
+            case AddTeamMailbox c -> DelegationDecisions.addTeam(image, c);
+            case ConvertToTeamMailbox c -> DelegationDecisions.convert(image, c);
+            case ChangeTeam c -> DelegationDecisions.changeTeam(image, c);
+            case EndTeamMailbox c -> DelegationDecisions.endTeam(image, c.address());
+            case SetSendRight c -> DelegationDecisions.setSendRight(image, c);
             case ReportHourlyLimit(String address) ->
                 Coordinator.decided(
                         new AddressingEvent.HourlyLimitExceeded(

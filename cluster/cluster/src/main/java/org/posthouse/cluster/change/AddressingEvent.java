@@ -3,12 +3,14 @@ package org.posthouse.cluster.change;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.SortedMaps;
+import org.posthouse.cluster.directory.Delegation;
+import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.Renames;
 
-/// Something happened to forwards, lists, aliases that lead beyond mailboxes, or hourly limits.
+/// Something happened to forwards, lists, aliases that lead beyond mailboxes, hourly limits, or delegations.
 public sealed interface AddressingEvent extends Event.Family {
     /// The feature level at which these can be read.
     int LEVEL = 10;
@@ -34,6 +36,9 @@ public sealed interface AddressingEvent extends Event.Family {
     /// A user has another address, and is signed out.
     record UserRenamed(String from, String to, boolean keepAlias) implements AddressingEvent {}
 
+    /// An address has other members or delegates.
+    record DelegationPut(String address, Delegation delegation) implements AddressingEvent {}
+
     /// An account's mail is held.
     record HourlyLimitExceeded(String address, int recipients) implements AddressingEvent {}
 
@@ -43,6 +48,7 @@ public sealed interface AddressingEvent extends Event.Family {
             case ForwardPut _, ForwardRemoved _, ListPut _, ListRemoved _, OutsideAliasPut _, HourlyLimitSet _ -> LEVEL;
             case HourlyLimitExceeded _ -> LEVEL;
             case UserRenamed _ -> ClusterImage.RULES_LEVEL;
+            case DelegationPut _ -> ClusterImage.ORGANISATION_LEVEL;
         };
     }
 
@@ -55,6 +61,7 @@ public sealed interface AddressingEvent extends Event.Family {
                         + " outside recipients in an hour: its mail is held in the queue");
             case ForwardPut _, ForwardRemoved _, ListPut _, ListRemoved _, OutsideAliasPut _, HourlyLimitSet _ ->
                 Optional.empty();
+            case DelegationPut _ -> Optional.empty();
         };
     }
 
@@ -66,13 +73,16 @@ public sealed interface AddressingEvent extends Event.Family {
                     case ForwardPut(Forward put) -> was.forwards(SortedMaps.with(was.forwards(), put.address(), put));
                     case ForwardRemoved e -> was.forwards(SortedMaps.without(was.forwards(), e.address()));
                     case ListPut(MailingList put) -> was.lists(SortedMaps.with(was.lists(), put.address(), put));
-                    case ListRemoved e -> was.lists(SortedMaps.without(was.lists(), e.address()));
+                    case ListRemoved e ->
+                        Delegations.without(was, e.address()::equals)
+                                .lists(SortedMaps.without(was.lists(), e.address()));
                     case OutsideAliasPut e -> was.with(new Event.AliasPut(e.alias(), true));
                     case HourlyLimitSet e ->
                         was.hourlyLimits(e.recipients()
                                 .map(limit -> SortedMaps.with(was.hourlyLimits(), e.address(), limit))
                                 .orElseGet(() -> SortedMaps.without(was.hourlyLimits(), e.address())));
                     case HourlyLimitExceeded _ -> was;
+                    case DelegationPut e -> Delegations.with(was, e.address(), e.delegation());
                     case UserRenamed e ->
                         Renames.rename(was, was.users().get(e.from()).signedOutAfter(image), e.to(), e.keepAlias());
                 });

@@ -8,9 +8,11 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.DirectoryDecisions;
 import org.posthouse.cluster.coordinator.LdapMerge;
+import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
+import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.cluster.directory.Providers;
@@ -31,6 +33,9 @@ public sealed interface ProviderCommand extends Command.Family {
 
     /// Part of an [LdapPlan].
     record SyncLdapUsers(long revision, List<Update> updates) implements Reading {}
+
+    /// A group that a delegation names has other users.
+    record SyncLdapGroup(long revision, String dn, LdapGroup group) implements Reading {}
 
     /// An entry, and whether it gets the user who has its address.
     record Update(LdapEntry entry, boolean adopt) {}
@@ -68,6 +73,10 @@ public sealed interface ProviderCommand extends Command.Family {
             case SetLdap c -> decided(new ProviderEvent.LdapSet(c.source()));
             case SetOidc c -> decided(new ProviderEvent.OidcSet(c.provider()));
             case SyncLdapUsers c -> sync(image, c.updates());
+            case SyncLdapGroup c ->
+                Delegations.ldapGroups(image.directory()).contains(c.dn())
+                        ? decided(new ProviderEvent.LdapGroupPut(c.dn(), c.group()))
+                        : Coordinator.unchanged("the group is no longer used");
             case CacheLdapPassword c -> change(image, c.address(), user -> cache(image, user, c));
             case ForgetLdapPassword c ->
                 change(

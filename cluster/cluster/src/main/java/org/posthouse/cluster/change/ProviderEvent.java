@@ -1,14 +1,17 @@
 package org.posthouse.cluster.change;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.SortedMaps;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
+import org.posthouse.cluster.directory.LdapGroup;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.LdapUsers;
 import org.posthouse.cluster.directory.OidcProvider;
@@ -23,6 +26,9 @@ public sealed interface ProviderEvent extends Event.Family {
     ///
     /// @param summary for the history; `""` for none
     record LdapUsersPut(List<Put> users, String summary) implements ProviderEvent {}
+
+    /// A group is as the directory says.
+    record LdapGroupPut(String dn, LdapGroup group) implements ProviderEvent {}
 
     /// The tokens of this provider are taken, or of none.
     record OidcSet(Optional<OidcProvider> provider) implements ProviderEvent {}
@@ -83,6 +89,7 @@ public sealed interface ProviderEvent extends Event.Family {
                         .isPresent());
             case OidcSet e ->
                 level(e.provider().filter(OidcProvider::acceptUnverified).isPresent());
+            case LdapGroupPut _ -> ClusterImage.ORGANISATION_LEVEL;
             case LdapUsersPut _, OidcKeysLoaded _, ProviderProblemNoted _ -> Providers.LEVEL;
         };
     }
@@ -101,6 +108,12 @@ public sealed interface ProviderEvent extends Event.Family {
                                         + String.join(", ", source.connection().servers()))
                                 .orElse("no users come from LDAP any more");
                     case LdapUsersPut e -> e.summary();
+                    case LdapGroupPut(String dn, LdapGroup group) ->
+                        "LDAP group " + dn
+                                + (group.problem().isEmpty()
+                                        ? " has changed; users: "
+                                                + group.users().size()
+                                        : " counts as empty: " + group.problem());
                     case OidcSet e ->
                         e.provider()
                                 .map(provider -> "tokens of " + provider.issuer() + " are taken")
@@ -119,7 +132,13 @@ public sealed interface ProviderEvent extends Event.Family {
                 switch (this) {
                     case LdapSet e ->
                         LdapUsers.each(directory, user -> under(e.source(), user))
-                                .providers(providers.withLdap(e.source(), version));
+                                .providers(providers.withLdap(e.source(), version))
+                                .delegations(
+                                        directory.delegations(),
+                                        e.source().isPresent() ? directory.ldapGroups() : Collections.emptySortedMap());
+                    case LdapGroupPut e ->
+                        directory.delegations(
+                                directory.delegations(), SortedMaps.with(directory.ldapGroups(), e.dn(), e.group()));
                     case LdapUsersPut e -> {
                         LdapUsers users = new LdapUsers(directory);
                         e.users().forEach(users::put);
@@ -150,7 +169,7 @@ public sealed interface ProviderEvent extends Event.Family {
                                         put.user().on(by.apply(put.user().virtualServer()))))
                                 .toList(),
                         e.summary());
-            case OidcSet _, OidcKeysLoaded _, ProviderProblemNoted _ -> this;
+            case LdapGroupPut _, OidcSet _, OidcKeysLoaded _, ProviderProblemNoted _ -> this;
         };
     }
 }

@@ -12,6 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.coordinator.ClusterRecovery;
+import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.directory.Renames;
@@ -69,13 +70,19 @@ public sealed interface RestoreEvent extends Event.Family {
             rows.users().values().forEach(user -> stored.add(user.storedAs()));
             SortedMap<String, DirectoryImage.User> users = new TreeMap<>(rows.users());
             SortedMap<String, DirectoryImage.Removed> removed = new TreeMap<>(rows.removed());
+            TreeSet<String> displaced = new TreeSet<>(here.lists().keySet());
+            displaced.removeIf(list -> !rows.has(list) || rows.lists().containsKey(list));
             for (DirectoryImage.User user : here.users().values()) {
                 users.computeIfPresent(
                         user.address(), (_, saved) -> saved.equals(user) ? saved : saved.signedOutAfter(image));
-                if (keepDisplaced && rows.has(user.address()) && !stored.contains(user.storedAs())) {
-                    removed.put(user.storedAs(), new DirectoryImage.Removed(user, at, 0, false, ""));
+                if (rows.has(user.address()) && !stored.contains(user.storedAs())) {
+                    displaced.add(user.address());
+                    if (keepDisplaced) {
+                        removed.put(user.storedAs(), new DirectoryImage.Removed(user, at, 0, false, ""));
+                    }
                 }
             }
+            DirectoryImage granted = Delegations.without(here, displaced::contains);
             return image.directory(new DirectoryImage(
                     merged(here.domains(), _ -> false, rows.domains()),
                     merged(
@@ -91,7 +98,9 @@ public sealed interface RestoreEvent extends Event.Family {
                     rows.providers().equals(Providers.NONE)
                             ? here.providers()
                             : new Providers(
-                                    rows.providers().ldap(), rows.providers().oidc(), version, List.of())));
+                                    rows.providers().ldap(), rows.providers().oidc(), version, List.of()),
+                    merged(granted.delegations(), rows::has, rows.delegations()),
+                    merged(granted.ldapGroups(), _ -> false, rows.ldapGroups())));
         }
 
         private static <T> SortedMap<String, T> merged(

@@ -61,6 +61,9 @@ public final class RestrictedRole {
             case AddressingCommand.ChangeMembers _, AddressingCommand.RemoveList _ -> allowed;
             case AddressingCommand.RenameUser _, AddressingCommand.SetDisplayName _ -> allowed;
             case AddressingCommand.AddDomainAlias _ -> allowed;
+            case AddressingCommand.AddTeamMailbox _, AddressingCommand.ConvertToTeamMailbox _ -> allowed;
+            case AddressingCommand.ChangeTeam _, AddressingCommand.EndTeamMailbox _ -> allowed;
+            case AddressingCommand.SetSendRight _ -> allowed;
             case AddressingCommand.SetHourlyLimit _, AddressingCommand.ReportHourlyLimit _ -> allowed;
             case MailFlowCommand.AddConnector _, MailFlowCommand.RemoveConnector _ -> allowed;
             case MailFlowCommand.SetDomainKeys _, MailFlowCommand.OfferSrsSecret _ -> allowed;

@@ -70,6 +70,9 @@ public final class DirectoryBatch {
                     case Command.AddUsers _, Command.RemoveUser _, Command.RestoreUser _ -> OTHER;
                     case Command.RemoveAlias _, AddressingCommand.AddList _, AddressingCommand.SetList _ -> OTHER;
                     case AddressingCommand.ChangeMembers _, AddressingCommand.RemoveList _ -> OTHER;
+                    case AddressingCommand.AddTeamMailbox _, AddressingCommand.ConvertToTeamMailbox _ -> OTHER;
+                    case AddressingCommand.ChangeTeam _, AddressingCommand.EndTeamMailbox _ -> OTHER;
+                    case AddressingCommand.SetSendRight _ -> OTHER;
                     case AddressingCommand.SetHourlyLimit _, AddressingCommand.ReportHourlyLimit _ -> OTHER;
                     case Command.Internal _, Command.OfGroup _, Command.OfResource _, Command.OfNode _ -> OTHER;
                     case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;

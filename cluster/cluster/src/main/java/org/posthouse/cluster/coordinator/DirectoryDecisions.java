@@ -116,6 +116,9 @@ public final class DirectoryDecisions {
     }
 
     static Decision setPassword(ClusterImage image, Command.SetPassword command) {
+        if (image.directory().isTeam(canonical(command.address()))) {
+            return noLogins(canonical(command.address()));
+        }
         if (ldap(image, command.address()).isPresent()) {
             return fromLdap("the password of " + canonical(command.address()));
         }
@@ -141,6 +144,12 @@ public final class DirectoryDecisions {
     static Decision setEnabled(ClusterImage image, Command.SetEnabled command) {
         if (command.acceptMail() && image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
             return Coordinator.refused("--accept-mail works after 'posthouse upgrade --finish'");
+        }
+        DirectoryImage.User known = image.directory().users().get(canonical(command.address()));
+        if (command.enabled() && known != null && known.team()) {
+            return known.takesMail()
+                    ? noLogins(known.address())
+                    : change(image, known.address(), user -> user.enabled(true).receiveOnly(true), "mail is accepted");
         }
         String disabled = command.acceptMail() ? "logins disabled, mail is accepted" : "disabled";
         boolean barred = ldap(image, command.address())
@@ -180,6 +189,11 @@ public final class DirectoryDecisions {
 
     static Decision fromLdap(String what) {
         return Coordinator.refused(what + " comes from LDAP: change it there");
+    }
+
+    private static Decision noLogins(String address) {
+        return Coordinator.refused(
+                address + " is a team mailbox, which has no password and no logins; see 'posthouse mailbox --help'");
     }
 
     public static Decision noUser(String address) {

@@ -136,8 +136,13 @@ final class RemovedUsers {
                 List.of(
                         new Event.RemovedGone(removed.user().storedAs()),
                         new Event.UserPut(removed.user().at(address).signedOutAfter(image))),
-                Reply.done("user " + address + " is back, with the mail and the password of before; a forward,"
-                        + " list memberships and an hourly limit have to be set anew"));
+                Reply.done(
+                        removed.user().team()
+                                ? "team mailbox " + address
+                                        + " is back with its mail; members, delegates and a forward have to be set anew"
+                                : "user " + address + " is back, with the mail and the password of before; a forward,"
+                                        + " list memberships and an hourly limit have to be set anew,"
+                                        + " as do team memberships and send-as"));
     }
 
     /// The owner has deleted the mail, or handed it over.

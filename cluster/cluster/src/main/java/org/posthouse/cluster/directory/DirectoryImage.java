@@ -25,6 +25,8 @@ import org.posthouse.cluster.change.Event;
 /// @param lists by address
 /// @param hourlyLimits outside recipients an hour, 0 for any number; by user, and for [#EVERY_USER]
 /// @param providers LDAP and OpenID
+/// @param delegations by the address of the user, team mailbox or list
+/// @param ldapGroups those that delegations name, by DN
 public record DirectoryImage(
         SortedMap<String, Domain> domains,
         SortedMap<String, User> users,
@@ -35,7 +37,10 @@ public record DirectoryImage(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Integer> hourlyLimits,
 
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
-        Providers providers) {
+        Providers providers,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Delegation> delegations,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, LdapGroup> ldapGroups) {
     /// The feature level from which on each new user's mail has a name of its own, and removed ones are remembered.
     public static final int OWN_NAMES_LEVEL = 9;
 
@@ -57,12 +62,14 @@ public record DirectoryImage(
         lists = lists == null ? Collections.emptySortedMap() : lists;
         hourlyLimits = hourlyLimits == null ? Collections.emptySortedMap() : hourlyLimits;
         providers = providers == null ? Providers.NONE : providers;
+        delegations = delegations == null ? Collections.emptySortedMap() : delegations;
+        ldapGroups = ldapGroups == null ? Collections.emptySortedMap() : ldapGroups;
     }
 
     /// With nothing but domains, users and aliases.
     public DirectoryImage(
             SortedMap<String, Domain> domains, SortedMap<String, User> users, SortedMap<String, Alias> aliases) {
-        this(domains, users, aliases, null, null, null, null, null);
+        this(domains, users, aliases, null, null, null, null, null, null, null);
     }
 
     /// A domain for which mail is received here.
@@ -99,6 +106,7 @@ public record DirectoryImage(
     /// @param receiveOnly whether an operator has disabled logins only; see [#takesMail]
     /// @param displayName `""` for none; see [DisplayNames]
     /// @param formerly the addresses before each `user rename`, oldest first
+    /// @param team whether it is a team mailbox, which has no password and is never enabled, whatever is given
     public record User(
             String address,
             String passwordHash,
@@ -110,12 +118,15 @@ public record DirectoryImage(
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LdapAccount> ldap,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean receiveOnly,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String displayName,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> formerly) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> formerly,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean team) {
 
         public User {
             storeName = storeName == null ? "" : storeName;
             displayName = displayName == null ? "" : displayName;
             formerly = formerly == null ? List.of() : formerly;
+            enabled = enabled && !team;
+            passwordHash = team ? "" : passwordHash;
         }
 
         /// One who was never signed out.
@@ -137,7 +148,8 @@ public record DirectoryImage(
                     Optional.empty(),
                     false,
                     "",
-                    List.of());
+                    List.of(),
+                    false);
         }
 
         /// One whose mail lies under the address.
@@ -166,65 +178,21 @@ public record DirectoryImage(
         public User signedOutAfter(ClusterImage image) {
             return image.featureLevel() < Certificates.SIGNED_LEVEL
                     ? this
-                    : new User(
-                            address,
-                            passwordHash,
-                            virtualServer,
-                            enabled,
-                            quotaBytes,
-                            storeName,
-                            image.version() + 1,
-                            ldap,
-                            receiveOnly,
-                            displayName,
-                            formerly);
+                    : login(passwordHash, enabled, image.version() + 1, ldap, receiveOnly);
         }
 
         public User withPassword(String hash) {
-            return new User(
-                    address,
-                    hash,
-                    virtualServer,
-                    enabled,
-                    quotaBytes,
-                    storeName,
-                    signedOut,
-                    ldap,
-                    receiveOnly,
-                    displayName,
-                    formerly);
+            return login(hash, enabled, signedOut, ldap, receiveOnly);
         }
 
         public User enabled(boolean now) {
             return ldap.isPresent()
                     ? linked(ldap.get().withBlocked(!now))
-                    : new User(
-                            address,
-                            passwordHash,
-                            virtualServer,
-                            now,
-                            quotaBytes,
-                            storeName,
-                            signedOut,
-                            ldap,
-                            receiveOnly,
-                            displayName,
-                            formerly);
+                    : login(passwordHash, now, signedOut, ldap, receiveOnly);
         }
 
         public User receiveOnly(boolean now) {
-            return new User(
-                    address,
-                    passwordHash,
-                    virtualServer,
-                    enabled,
-                    quotaBytes,
-                    storeName,
-                    signedOut,
-                    ldap,
-                    now,
-                    displayName,
-                    formerly);
+            return login(passwordHash, enabled, signedOut, ldap, now);
         }
 
         /// Whether the mailbox accepts mail. [#enabled] says whether the user may log in.
@@ -265,36 +233,12 @@ public record DirectoryImage(
         }
 
         public User linked(LdapAccount account) {
-            return new User(
-                    address,
-                    passwordHash,
-                    virtualServer,
-                    account.admits(),
-                    quotaBytes,
-                    storeName,
-                    signedOut,
-                    Optional.of(account),
-                    receiveOnly,
-                    displayName,
-                    formerly);
+            return login(passwordHash, account.admits(), signedOut, Optional.of(account), receiveOnly);
         }
 
         /// As one of the cluster's own; a cached password does not count as that.
         public User unlinked() {
-            return ldap.isEmpty()
-                    ? this
-                    : new User(
-                            address,
-                            "",
-                            virtualServer,
-                            enabled,
-                            quotaBytes,
-                            storeName,
-                            signedOut,
-                            Optional.empty(),
-                            !enabled && takesMail(),
-                            displayName,
-                            formerly);
+            return ldap.isEmpty() ? this : login("", enabled, signedOut, Optional.empty(), !enabled && takesMail());
         }
 
         public User quota(long bytes) {
@@ -309,7 +253,8 @@ public record DirectoryImage(
                     ldap,
                     receiveOnly,
                     displayName,
-                    formerly);
+                    formerly,
+                    team);
         }
 
         public User on(String server) {
@@ -324,7 +269,8 @@ public record DirectoryImage(
                     ldap,
                     receiveOnly,
                     displayName,
-                    formerly);
+                    formerly,
+                    team);
         }
 
         public User withDisplayName(String name) {
@@ -343,7 +289,8 @@ public record DirectoryImage(
                     ldap,
                     receiveOnly,
                     name,
-                    former);
+                    former,
+                    team);
         }
 
         /// The address before any `user rename`, from which the default SCRAM salt derives.
@@ -364,7 +311,41 @@ public record DirectoryImage(
                     ldap,
                     receiveOnly,
                     displayName,
-                    formerly);
+                    formerly,
+                    team);
+        }
+
+        /// As a team mailbox that takes mail, or as a user again.
+        public User withTeam(boolean now) {
+            return new User(
+                    address,
+                    passwordHash,
+                    virtualServer,
+                    enabled,
+                    quotaBytes,
+                    storeName,
+                    signedOut,
+                    ldap,
+                    receiveOnly || now,
+                    displayName,
+                    formerly,
+                    now);
+        }
+
+        private User login(String hash, boolean logsIn, long out, Optional<LdapAccount> account, boolean receives) {
+            return new User(
+                    address,
+                    hash,
+                    virtualServer,
+                    logsIn,
+                    quotaBytes,
+                    storeName,
+                    out,
+                    account,
+                    receives,
+                    displayName,
+                    formerly,
+                    team);
         }
     }
 
@@ -427,6 +408,14 @@ public record DirectoryImage(
     /// Whether an address is a user, an alias or a list.
     public boolean has(String address) {
         return users.containsKey(address) || aliases.containsKey(address) || lists.containsKey(address);
+    }
+
+    public boolean isTeam(String address) {
+        return users.containsKey(address) && users.get(address).team();
+    }
+
+    public Delegation delegation(String address) {
+        return delegations.getOrDefault(address, Delegation.NONE);
     }
 
     /// Those who come from LDAP, by [LdapAccount#id].
@@ -500,42 +489,56 @@ public record DirectoryImage(
     }
 
     DirectoryImage domains(SortedMap<String, Domain> now) {
-        return new DirectoryImage(now, users, aliases, removed, forwards, lists, hourlyLimits, providers);
+        return new DirectoryImage(
+                now, users, aliases, removed, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage users(SortedMap<String, User> now) {
-        return new DirectoryImage(domains, now, aliases, removed, forwards, lists, hourlyLimits, providers);
+        return new DirectoryImage(
+                domains, now, aliases, removed, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage aliases(SortedMap<String, Alias> now) {
-        return new DirectoryImage(domains, users, now, removed, forwards, lists, hourlyLimits, providers);
+        return new DirectoryImage(
+                domains, users, now, removed, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage removed(SortedMap<String, Removed> now) {
-        return new DirectoryImage(domains, users, aliases, now, forwards, lists, hourlyLimits, providers);
+        return new DirectoryImage(
+                domains, users, aliases, now, forwards, lists, hourlyLimits, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage forwards(SortedMap<String, Forward> now) {
-        return new DirectoryImage(domains, users, aliases, removed, now, lists, hourlyLimits, providers);
+        return new DirectoryImage(
+                domains, users, aliases, removed, now, lists, hourlyLimits, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage lists(SortedMap<String, MailingList> now) {
-        return new DirectoryImage(domains, users, aliases, removed, forwards, now, hourlyLimits, providers);
+        return new DirectoryImage(
+                domains, users, aliases, removed, forwards, now, hourlyLimits, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage hourlyLimits(SortedMap<String, Integer> now) {
-        return new DirectoryImage(domains, users, aliases, removed, forwards, lists, now, providers);
+        return new DirectoryImage(
+                domains, users, aliases, removed, forwards, lists, now, providers, delegations, ldapGroups);
     }
 
     public DirectoryImage providers(Providers now) {
-        return new DirectoryImage(domains, users, aliases, removed, forwards, lists, hourlyLimits, now);
+        return new DirectoryImage(
+                domains, users, aliases, removed, forwards, lists, hourlyLimits, now, delegations, ldapGroups);
+    }
+
+    public DirectoryImage delegations(SortedMap<String, Delegation> now, SortedMap<String, LdapGroup> groups) {
+        return new DirectoryImage(
+                domains, users, aliases, removed, forwards, lists, hourlyLimits, providers, now, groups);
     }
 
     /// Whoever gets the address next has nothing of the one before.
     private DirectoryImage withoutUser(String address) {
         SortedMap<String, MailingList> left = new TreeMap<>();
         lists.forEach((name, list) -> left.put(name, list.without(address)));
-        return users(SortedMaps.without(users, address))
+        return Delegations.without(this, address::equals)
+                .users(SortedMaps.without(users, address))
                 .forwards(SortedMaps.without(forwards, address))
                 .lists(Collections.unmodifiableSortedMap(left))
                 .hourlyLimits(SortedMaps.without(hourlyLimits, address));

@@ -22,7 +22,9 @@ public final class DomainView {
                 only(all.forwards(), seen),
                 only(all.lists(), seen),
                 only(all.hourlyLimits(), seen.or(DirectoryImage.EVERY_USER::equals)),
-                all.providers()));
+                all.providers(),
+                only(all.delegations(), seen),
+                all.ldapGroups()));
     }
 
     private static <T> SortedMap<String, T> only(SortedMap<String, T> all, Predicate<String> seen) {

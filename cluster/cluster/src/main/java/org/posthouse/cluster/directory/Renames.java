@@ -104,7 +104,8 @@ public record Renames(Map<String, String> addresses) {
                         image.domains(),
                         key -> key,
                         one -> new Domain(one.name(), now(one.postmaster()), one.aliasOf())))
-                .hourlyLimits(map(image.hourlyLimits(), this::now, limit -> limit));
+                .hourlyLimits(map(image.hourlyLimits(), this::now, limit -> limit))
+                .delegations(map(image.delegations(), this::now, one -> one.renamed(this::now)), image.ldapGroups());
     }
 
     private String now(String address) {

@@ -128,7 +128,8 @@ class DirectoryDecisionsTest {
                         Optional.empty(),
                         false,
                         "",
-                        List.of()));
+                        List.of(),
+                        false));
         accepted(new Command.RemoveAlias("post@example.org"));
         accepted(new Command.RemoveUser("anna@example.org"));
         accepted(new Command.RemoveUser("bert@example.org"));

@@ -55,7 +55,10 @@ public record JournalRules(ClusterImage image) {
         Stream<String> parties = scopes().equals(Set.of(CLUSTER))
                 ? Stream.empty()
                 : Stream.concat(
-                        Stream.of(sender, attributes.get(Attributes.ACCOUNT).orElse("")),
+                        Stream.of(
+                                sender,
+                                attributes.get(Attributes.ACCOUNT).orElse(""),
+                                attributes.get(Attributes.SENT_FOR).orElse("")),
                         envelope.expand(image.directory()).stream().flatMap(each -> each.path().stream()));
         Map<String, String> scopeByArchive = new TreeMap<>();
         Stream.concat(Stream.of(CLUSTER), parties.distinct().flatMap(this::scopesOf))

@@ -10,6 +10,7 @@ import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Arrived;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.rules.RuleDecision.Copy;
@@ -159,9 +160,10 @@ public final class RuleDelivery {
     /// SMTP has one reply for all recipients.
     private Optional<Answer> refusal() {
         Optional<Answer> first = refusal(addressees.getFirst());
-        return first.filter(_ -> head.onward().stream().allMatch(JournalRules::isArchive)
-                && !head.attributes().has(DeliveryHead.PARTIAL)
-                && addressees.stream().allMatch(each -> refusal(each).equals(first)));
+        return first.filter(
+                _ -> head.onward().stream().allMatch(each -> JournalRules.isArchive(each) || SentCopies.isCopy(each))
+                        && !head.attributes().has(DeliveryHead.PARTIAL)
+                        && addressees.stream().allMatch(each -> refusal(each).equals(first)));
     }
 
     private static Optional<Answer> refusal(Addressee each) {

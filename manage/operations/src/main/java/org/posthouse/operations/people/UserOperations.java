@@ -383,6 +383,7 @@ public final class UserOperations {
             boolean enabled,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean receiveOnly,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean importedHash,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean team,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String ldap,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String displayName,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> usedBytes,
@@ -400,6 +401,7 @@ public final class UserOperations {
                     user.enabled(),
                     !user.enabled() && user.takesMail(),
                     user.hasImportedHash(),
+                    user.team(),
                     ldap.toLowerCase(Locale.ROOT).replace('_', '-'),
                     user.displayName(),
                     figures.map(Figures::bytes),
@@ -407,7 +409,7 @@ public final class UserOperations {
                     figures.map(Figures::lastLogin)
                             .filter(seconds -> seconds > 0)
                             .map(seconds -> Instant.ofEpochSecond(seconds).toString()),
-                    user.stateText());
+                    user.team() && user.takesMail() ? "team mailbox" : user.stateText());
         }
 
         String usedText() {

@@ -8,15 +8,19 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MovingUsers;
 import org.posthouse.delivery.QuotaWarnings;
+import org.posthouse.delivery.SentDuplicates;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.jobs.BackgroundJob;
 import org.posthouse.jobs.JobRunner;
@@ -30,7 +34,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.Repeating;
 
-/// What a node does for users in the background: last logins and quota warnings.
+/// What a node does for users in the background: last logins, quota warnings and the upkeep of team mailboxes.
 public final class NodeUsers implements LinkService {
     private static final String LOGINS = "last-logins";
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -88,8 +92,10 @@ public final class NodeUsers implements LinkService {
     /// Does nothing unless this node owns the virtual server.
     private final class ServerJob implements BackgroundJob {
         private final String server;
-        private Epoch epoch; // null while not the owner, as is the next
+        private Epoch epoch; // null while not the owner, as are the next two
         private QuotaWarnings warnings;
+        private SentDuplicates duplicates;
+        private Map<String, Set<String>> members = Map.of();
         private long configuredVersion;
         private long saveAt = System.nanoTime() + SAVE_EVERY.toNanos();
         private long pruneAt = saveAt;
@@ -121,6 +127,7 @@ public final class NodeUsers implements LinkService {
                 release();
                 epoch = current;
                 warnings = new QuotaWarnings(store, InstantSource.system());
+                duplicates = new SentDuplicates(store, InstantSource.system());
             }
             long now = System.nanoTime();
             if (now - saveAt >= 0) {
@@ -135,9 +142,28 @@ public final class NodeUsers implements LinkService {
                 warnings.configure(
                         image.settings().get(MailSettings.QUOTA_WARNINGS),
                         users(image).filter(user -> !MovingUsers.there(image, user)));
+                followDelegations(store, image.directory());
                 configuredVersion = image.version();
             }
             warnings.run();
+            duplicates.run();
+        }
+
+        /// No entry of the store tells idle sessions that a team has other members.
+        private void followDelegations(MailStore store, DirectoryImage directory) {
+            Map<String, Set<String>> now = new HashMap<>();
+            directory.delegations().forEach((address, delegation) -> {
+                User user = directory.users().get(address);
+                if (user != null && user.virtualServer().equals(server)) {
+                    now.put(address, Delegates.users(directory, delegation.members()));
+                }
+            });
+            duplicates.configure(now.keySet());
+            now.values().removeIf(Set::isEmpty);
+            if (!now.equals(members)) {
+                store.source().group().watchers().wakeAll();
+                members = now;
+            }
         }
 
         private Stream<User> users(ClusterImage image) {
@@ -148,8 +174,10 @@ public final class NodeUsers implements LinkService {
         private void release() {
             if (warnings != null) {
                 warnings.close();
+                duplicates.close();
             }
             warnings = null;
+            duplicates = null;
             epoch = null;
             configuredVersion = 0;
         }

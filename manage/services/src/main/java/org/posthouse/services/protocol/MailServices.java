@@ -37,6 +37,7 @@ import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.ServerScanner;
 import org.posthouse.directory.Addresses;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
 import org.posthouse.directory.LoginGuard;
@@ -543,6 +544,11 @@ public final class MailServices {
             @Override
             public RecipientPlace locate(String recipient) throws IOException {
                 return RecipientPlace.of(directory.resolve(recipient));
+            }
+
+            @Override
+            public Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+                return directory.delegated(user, address);
             }
 
             @Override

@@ -27,6 +27,8 @@ public final class WebSending {
 
     private Sending.Profile profile(String address) {
         DirectoryImage.User user = image.get().directory().users().get(address);
-        return user == null ? Sending.Profile.NONE : new Sending.Profile(user.displayName(), user.formerly());
+        return user == null
+                ? Sending.Profile.NONE
+                : new Sending.Profile(user.displayName(), user.formerly(), addresses.delegated(address));
     }
 }
