@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.imap.fetch.Stretch;
 import org.posthouse.mailstore.MailStore;
 
@@ -62,13 +63,15 @@ final class LongLine implements AutoCloseable {
     }
 
     /// Writes it down.
-    byte[] plan() throws IOException {
+    ///
+    /// @param numbers gives a body's number, by which [#of] opens it
+    byte[] plan(LongUnaryOperator numbers) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeInt(parts.size());
             for (Object part : parts) {
                 if (part instanceof Stretch stretch) {
-                    stretch.describe(out);
+                    stretch.describe(out, numbers);
                 } else {
                     byte[] text = (byte[]) part;
                     out.writeByte(TEXT);

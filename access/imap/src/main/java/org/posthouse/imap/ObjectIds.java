@@ -2,22 +2,24 @@ package org.posthouse.imap;
 
 import java.util.HexFormat;
 import org.posthouse.mail.Headers;
+import org.posthouse.mailstore.ObjectNumbers;
 
 /// Object identifiers (RFC 8474). None needs a row of its own:
 ///
-/// - MAILBOXID is the mailbox' number in its virtual server, which survives a rename and is never given again.
+/// - MAILBOXID is the mailbox's [number][ObjectNumbers], which survives a rename or a move and is never given again.
 /// - EMAILID is the body's number: copies share the body, and numbers are never given again.
 /// - THREADID is a hash of the Message-ID at the root of the message's conversation: the first of References, else that
 ///   of In-Reply-To, else its own. So it is the same for copies and on every replica, and never changes.
 public final class ObjectIds {
     private ObjectIds() {}
 
-    public static String mailbox(long id) {
-        return "F" + id;
+    public static String mailbox(Session session, long number) {
+        return "F" + session.store().numbers().shownTo(session.user(), number);
     }
 
-    public static String email(long bodyId) {
-        return "M" + bodyId;
+    public static String email(Session session, long bodyId) {
+        ObjectNumbers numbers = session.store().numbers();
+        return "M" + numbers.shownTo(session.user(), numbers.ofBody(bodyId));
     }
 
     /// @return null for a message that has none

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.TreeMap;
 import org.posthouse.link.SessionToken;
 import org.posthouse.link.SessionUpdate;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.ResumableSession;
 
 /// Responses on their way through a front end, each with what it changes of IMAP's part of the token: [SessionPosition]
@@ -36,8 +37,8 @@ final class ResumableOutlet implements Outlet {
         state.restore(from, relayed.nextIsRecorded());
         relayed.takeOver(() -> {
             if (from.plan().length > 0) {
-                state.requireSigned(planPurpose(), from.plan());
-                try (LongLine line = LongLine.of(from.plan(), session.store().bodies()::open)) {
+                state.requireSigned(planPurpose(SessionState.selectedNumber(from)), from.plan());
+                try (LongLine line = LongLine.of(from.plan(), this::openByNumber)) {
                     pieces(line, from.sent());
                 }
             }
@@ -105,14 +106,25 @@ final class ResumableOutlet implements Outlet {
 
     @Override
     public void line(LongLine line) throws IOException {
-        byte[] plan = relayed.key().signed(planPurpose(), line.plan());
+        byte[] plan = relayed.key()
+                .signed(
+                        planPurpose(
+                                session.selected() == null
+                                        ? 0
+                                        : session.selected().mailboxNumber()),
+                        line.plan(session.store().numbers()::ofBody));
         send(SessionUpdate.Kind.PLAN, plan, 0, plan.length);
         pieces(line, 0);
     }
 
+    private MailStore.Body openByNumber(long number) {
+        long mailboxId = session.selected() == null ? 0 : session.selected().mailboxId();
+        return session.store().bodies().open(session.store().numbers().bodyId(mailboxId, number));
+    }
+
     /// A plan is good only while its mailbox is selected, so only for who may still read that.
-    private String planPurpose() {
-        return "plan in " + (session.selected() == null ? 0 : session.selected().mailboxId());
+    private static String planPurpose(long mailboxNumber) {
+        return "plan in " + mailboxNumber;
     }
 
     private void pieces(LongLine line, long skip) throws IOException {

@@ -30,6 +30,7 @@ import org.posthouse.mailstore.views.MailboxView;
 /// waits to be told it is told a lower one (RFC 7162 section 3.2).
 public final class Selected {
     private final long mailboxId;
+    private final long mailboxNumber;
     private final long uidValidity;
     private final boolean readOnly;
     private final long firstRecent;
@@ -56,6 +57,7 @@ public final class Selected {
 
     public Selected(Mailbox mailbox, boolean readOnly, long firstRecent, MailboxView view, Enabled enabled) {
         this.mailboxId = mailbox.id();
+        this.mailboxNumber = mailbox.number();
         this.uidValidity = mailbox.uidValidity();
         this.readOnly = readOnly;
         this.firstRecent = firstRecent;
@@ -82,6 +84,7 @@ public final class Selected {
             Changes changes,
             Enabled enabled) {
         this.mailboxId = mailbox.id();
+        this.mailboxNumber = mailbox.number();
         this.uidValidity = mailbox.uidValidity();
         this.readOnly = readOnly;
         this.firstRecent = firstRecent;
@@ -147,6 +150,11 @@ public final class Selected {
 
     public long mailboxId() {
         return mailboxId;
+    }
+
+    /// As [Mailbox#number].
+    public long mailboxNumber() {
+        return mailboxNumber;
     }
 
     /// Where the recent ones begin.

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.posthouse.imap.ImapException.Bye;
@@ -82,7 +83,7 @@ final class SessionState {
     byte[] selection(Selected of) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(32);
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeLong(of.mailboxId());
+            out.writeLong(of.mailboxNumber());
             out.writeLong(of.uidValidity());
             out.writeBoolean(of.readOnly());
             out.writeLong(of.firstRecent());
@@ -130,7 +131,8 @@ final class SessionState {
     private void select(SessionToken token, boolean done) throws IOException {
         requireSigned(PURPOSE, token.slot(SELECTION));
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(token.slot(SELECTION)));
-        long mailboxId = in.readLong();
+        long number = in.readLong();
+        long mailboxId = session.store().numbers().mailboxId(number);
         long uidValidity = in.readLong();
         boolean readOnly = in.readBoolean();
         long firstRecent = in.readLong();
@@ -165,6 +167,16 @@ final class SessionState {
         session.select(selected);
         session.keepRights(mailbox, session.mailboxes().rights(mailbox), accessVersion);
         session.require(Rights.READ); // before a half-sent message is completed
+        if (number != mailbox.number()) {
+            selected = null; // selected before an upgrade gave it its number: the token is written again
+        }
+    }
+
+    /// The number of the mailbox that a token has selected; 0 for none.
+    static long selectedNumber(SessionToken token) {
+        return token.slot(SELECTION).length == 0
+                ? 0
+                : ByteBuffer.wrap(token.slot(SELECTION)).getLong();
     }
 
     private static List<String> words(byte[] bytes) throws IOException {

@@ -22,7 +22,7 @@ class VanishedTest {
     private static final int MESSAGES = 20;
     private final Enabled enabled = new Enabled();
     private final Selected selected = new Selected(
-            new Mailbox(1, "user@example.org", "INBOX", 7, "", false, false, Acl.NONE),
+            new Mailbox(1, "user@example.org", "INBOX", 7, "", false, false, Acl.NONE, 1),
             false,
             1,
             new Thirds(),

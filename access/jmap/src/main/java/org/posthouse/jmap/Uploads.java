@@ -20,6 +20,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
@@ -129,6 +130,9 @@ record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax) {
                         List.of(message),
                         new TreeMap<>()),
                 NumberedActions.DEADLINE);
+        if (store.numbers().hasLeft(caller.user())) {
+            throw StoreException.moving(); // too late to go along
+        }
         List<Kept> all = list(store, prefix, prefix);
         all.sort(Comparator.comparingLong(Kept::uid).reversed());
         Set<String> blobs = new HashSet<>();

@@ -17,6 +17,7 @@ final class Maildrop {
     private static final int BODIES_AT_ONCE = 64;
 
     private final MailStore store;
+    private final long mailboxId;
     private final Moment moment;
     private final Listing listing;
     private final CarriedUidls carried;
@@ -27,11 +28,11 @@ final class Maildrop {
     private int opened = -1;
 
     /// What another owner needs to make the same one, and to know that it has.
-    record Moment(long mailboxId, long modSeq, long uidNext, int count, long bytes, int carriedHash) {
+    record Moment(long mailboxNumber, long modSeq, long uidNext, int count, long bytes, int carriedHash) {
         static final int BYTES = 4 * Long.BYTES + 2 * Integer.BYTES;
 
         ByteBuffer writeTo(ByteBuffer out) {
-            return out.putLong(mailboxId)
+            return out.putLong(mailboxNumber)
                     .putLong(modSeq)
                     .putLong(uidNext)
                     .putInt(count)
@@ -44,11 +45,12 @@ final class Maildrop {
         }
     }
 
-    private Maildrop(MailStore store, String user, long mailboxId, long modSeq, long uidNext, Listing listing) {
+    private Maildrop(MailStore store, String user, long mailboxNumber, long modSeq, long uidNext, Listing listing) {
+        this.mailboxId = store.numbers().mailboxId(mailboxNumber);
         this.store = store;
         this.listing = listing;
         this.carried = new CarriedUidls(store, mailboxId, user);
-        this.moment = new Moment(mailboxId, modSeq, uidNext, listing.count(), listing.bytes(), carried.hash());
+        this.moment = new Moment(mailboxNumber, modSeq, uidNext, listing.count(), listing.bytes(), carried.hash());
         this.deleted = new Marks(FIRST_SLOT, listing.count());
         this.retrieved = new Marks(FIRST_SLOT + Marks.SLOTS, listing.count());
         this.bodies = store.bodies()::open;
@@ -64,7 +66,7 @@ final class Maildrop {
         return new Maildrop(
                 store,
                 user,
-                mailboxId,
+                store.mailbox(mailboxId).orElseThrow().number(),
                 view.highestModSeq(),
                 view.uidNext(),
                 listings.of(store, mailboxId, Listing.uids(view)));
@@ -72,23 +74,28 @@ final class Maildrop {
 
     /// As another owner had it.
     static Maildrop reopen(MailStore store, String user, Moment then, SessionToken token, Listings listings) {
-        MailboxView view = store.view(then.mailboxId); // before what was expunged: a message may go in between
+        long mailboxId = store.numbers().mailboxId(then.mailboxNumber);
+        MailboxView view = store.view(mailboxId); // before what was expunged: a message may go in between
         int[] uids = LongStream.concat(
                         IntStream.range(0, view.size()).mapToLong(view::uid),
-                        store.expunged(then.mailboxId, then.modSeq).stream())
+                        store.expunged(mailboxId, then.modSeq).stream())
                 .filter(uid -> uid < then.uidNext)
                 .sorted()
                 .distinct()
                 .mapToInt(uid -> (int) uid)
                 .toArray();
         Maildrop again = new Maildrop(
-                store, user, then.mailboxId, then.modSeq, then.uidNext, listings.of(store, then.mailboxId, uids));
+                store, user, then.mailboxNumber, then.modSeq, then.uidNext, listings.of(store, mailboxId, uids));
         if (!again.moment.equals(then)) {
             throw new Refusal(Refusal.TEMPORARY, "The maildrop has changed, connect again");
         }
         again.deleted.restore(token);
         again.retrieved.restore(token);
         return again;
+    }
+
+    long mailboxId() {
+        return mailboxId;
     }
 
     Moment moment() {

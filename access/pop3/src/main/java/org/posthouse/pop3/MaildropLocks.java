@@ -62,22 +62,24 @@ final class MaildropLocks {
     /// One that holds nothing yet.
     ///
     /// @param evict ends the session; returns at once
-    Claim claim(MailStore store, long mailboxId, UUID session, Runnable evict) {
-        return new Claim(store, mailboxId, session.toString(), evict);
+    Claim claim(MailStore store, long mailboxNumber, UUID session, Runnable evict) {
+        return new Claim(store, mailboxNumber, session.toString(), evict);
     }
 
     /// One session's claim to one maildrop.
     final class Claim {
         private final MailStore store;
         private final long mailboxId;
+        private final String key; // the mailbox's number, under which the record moves with its user
         private final String session;
         private final Runnable evict;
         private volatile long activeMillis;
         private volatile boolean lost;
 
-        private Claim(MailStore store, long mailboxId, String session, Runnable evict) {
+        private Claim(MailStore store, long mailboxNumber, String session, Runnable evict) {
             this.store = store;
-            this.mailboxId = mailboxId;
+            this.mailboxId = store.numbers().mailboxId(mailboxNumber);
+            this.key = Long.toString(mailboxNumber);
             this.session = session;
             this.evict = evict;
         }
@@ -183,11 +185,11 @@ final class MaildropLocks {
         }
 
         private Memo read() {
-            return KIND.in(store).get(Long.toString(mailboxId)).orElse(Memo.NONE);
+            return KIND.in(store).get(key).orElse(Memo.NONE);
         }
 
         private void write(Memo memo) {
-            KIND.in(store).write(KIND.putting(Long.toString(mailboxId), memo), commitDeadline);
+            KIND.in(store).write(KIND.putting(key, memo), commitDeadline);
         }
     }
 }

@@ -7,7 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.posthouse.link.SessionToken;
+import org.posthouse.mail.MailboxNames;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.scan.Origin;
 import org.posthouse.session.LineSession;
 import org.posthouse.session.Login;
 import org.slf4j.Logger;
@@ -80,11 +83,12 @@ final class Pop3Session extends LineSession {
     @Override
     protected Login.Outcome admit(Login.Attempt attempt, Login.Serve serve) throws IOException {
         try {
-            long inbox = Maildrop.inbox(serve.store(), serve.user());
+            Mailbox inbox =
+                    serve.store().mailbox(serve.user(), MailboxNames.INBOX).orElseThrow();
             claim = server.locks()
                     .claim(
                             serve.store(),
-                            inbox,
+                            inbox.number(),
                             relayed() == null ? UUID.randomUUID() : relayed().id(),
                             evict);
             Optional<Login.Denied> denied = claim.take(server.policy().loginDelaySeconds());
@@ -92,7 +96,7 @@ final class Pop3Session extends LineSession {
                 return denied.get();
             }
             // Behind a log entry of this owner, so all mail is in it that was accepted before.
-            maildrop = Maildrop.open(serve.store(), serve.user(), inbox, server.listings());
+            maildrop = Maildrop.open(serve.store(), serve.user(), inbox.id(), server.listings());
             downgrades = server.policy().downgrade() && !attempt.tag().equals(UTF8_MODE);
             return serve;
         } catch (StoreException e) {
@@ -121,7 +125,7 @@ final class Pop3Session extends LineSession {
         downgrades = slot.get() != 0;
         described = true;
         MaildropLocks.Claim again =
-                server.locks().claim(store(), moment.mailboxId(), relayed().id(), evict);
+                server.locks().claim(store(), moment.mailboxNumber(), relayed().id(), evict);
         claim = again.resume() ? again : null;
         if (token.slot(OVER_SLOT).length > 0) {
             end();

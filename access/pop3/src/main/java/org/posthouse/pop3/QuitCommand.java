@@ -35,7 +35,7 @@ final class QuitCommand {
 
     private static void update(Pop3Session session) throws IOException {
         Maildrop maildrop = session.maildrop();
-        long inbox = maildrop.moment().mailboxId();
+        long inbox = maildrop.mailboxId();
         int days = session.server().policy().expireDays();
         UidSet deleted = maildrop.uids(maildrop.deleted());
         UidSet retrieved = maildrop.uids(maildrop.retrieved());

@@ -9,6 +9,9 @@ final class StoreLevels {
     /// The highest that every node of a cluster can apply by.
     static int of(ClusterImage image) {
         int features = image.created() ? image.featureLevel() : 1;
+        if (features >= ClusterImage.ORGANISATION_LEVEL) {
+            return 9;
+        }
         if (features >= ClusterImage.RULES_LEVEL) {
             return 8;
         }

@@ -121,7 +121,8 @@ final class StoreNames {
                 mailbox.specialUse(),
                 mailbox.hasChildren(),
                 mailbox.subscribed(),
-                acl);
+                acl,
+                mailbox.number());
     }
 
     private Acl shown(Acl acl) {

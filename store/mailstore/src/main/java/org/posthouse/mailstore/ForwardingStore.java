@@ -158,4 +158,9 @@ public abstract class ForwardingStore implements MailStore {
     public Watches watches() {
         return behind.watches();
     }
+
+    @Override
+    public ObjectNumbers numbers() {
+        return behind.numbers();
+    }
 }

@@ -159,6 +159,11 @@ public interface MailStore {
         return new DeliveryRecords(source());
     }
 
+    /// What identifies mailboxes and bodies beyond this store.
+    default ObjectNumbers numbers() {
+        return new ObjectNumbers(source());
+    }
+
     /// Tells of changes.
     default Watches watches() {
         return new Watches(source());

@@ -10,6 +10,7 @@ package org.posthouse.mailstore;
 /// @param hasChildren whether mailboxes lie below
 /// @param subscribed whether the owner subscribed to the name
 /// @param acl who may do what
+/// @param number unique in the cluster; survives a move to another virtual server ([ObjectNumbers])
 public record Mailbox(
         long id,
         String user,
@@ -18,7 +19,8 @@ public record Mailbox(
         String specialUse,
         boolean hasChildren,
         boolean subscribed,
-        Acl acl) {
+        Acl acl,
+        long number) {
 
     /// The owner of the virtual server's shared mailboxes. No user has this name: it is no address.
     public static final String SHARED = "shared";

@@ -90,12 +90,20 @@ public final class Reads {
         }
     }
 
-    private static Mailbox shown(MailboxRow row, boolean hasChildren, boolean subscribed) {
+    private Mailbox shown(MailboxRow row, boolean hasChildren, boolean subscribed) {
         return new Mailbox(
-                row.id, row.user, row.name, row.uidValidity, row.specialUse, hasChildren, subscribed, row.acl);
+                row.id,
+                row.user,
+                row.name,
+                row.uidValidity,
+                row.specialUse,
+                hasChildren,
+                subscribed,
+                row.acl,
+                row.number(group.meta().origin));
     }
 
-    private static Mailbox shown(Index.View view, MailboxRow row) {
+    private Mailbox shown(Index.View view, MailboxRow row) {
         boolean[] hasChildren = {false};
         byte[] below = Keys.named(Keys.NAME, row.user, row.name + "/");
         view.scan(below, below, (_, _) -> {
@@ -126,7 +134,7 @@ public final class Reads {
     Optional<Mailbox> mailbox(long id) {
         Lock using = group.use();
         try (Index.View view = group.index().view()) {
-            return row(view, id).map(row -> shown(view, row));
+            return served(view, id).map(row -> shown(view, row));
         } finally {
             using.unlock();
         }
@@ -159,15 +167,20 @@ public final class Reads {
     }
 
     private MailboxRow row(long id) {
-        byte[] value = group.index().get(Keys.ofMailbox(Keys.MAILBOX, id));
-        if (value == null) {
-            throw noSuchMailbox();
+        return served(group.index().get(Keys.ofMailbox(Keys.MAILBOX, id))).orElseThrow(Reads::noSuchMailbox);
+    }
+
+    private static Optional<MailboxRow> served(Index.View view, long id) {
+        return served(view.get(Keys.ofMailbox(Keys.MAILBOX, id)));
+    }
+
+    /// A client must not take a mailbox that has moved for deleted.
+    private static Optional<MailboxRow> served(byte[] value) {
+        MailboxRow row = value == null ? null : MailboxRow.decode(value);
+        if (row != null && row.moving) {
+            throw StoreException.moving();
         }
-        MailboxRow row = MailboxRow.decode(value);
-        if (row.dead) {
-            throw noSuchMailbox();
-        }
-        return row;
+        return Optional.ofNullable(row).filter(found -> !found.dead);
     }
 
     static List<String> subscriptions(Index.View view, String user) {
@@ -212,7 +225,7 @@ public final class Reads {
 
     private ChunkedView load(long id) {
         try (Index.View view = group.index().view()) {
-            return load(view, row(view, id).orElseThrow(Reads::noSuchMailbox));
+            return load(view, served(view, id).orElseThrow(Reads::noSuchMailbox));
         }
     }
 
@@ -233,7 +246,7 @@ public final class Reads {
         }
         Lock using = group.use();
         try (Index.View view = group.index().view()) {
-            MailboxRow row = row(view, id).orElseThrow(Reads::noSuchMailbox);
+            MailboxRow row = served(view, id).orElseThrow(Reads::noSuchMailbox);
             requireHistory(row, afterModSeq);
             MailboxView messages = cached.highestModSeq() == row.highestModSeq ? cached : load(view, row);
             List<MessageRow> changed = new ArrayList<>();
@@ -266,7 +279,7 @@ public final class Reads {
     UidSet expunged(long id, long afterModSeq) {
         Lock using = group.use();
         try (Index.View view = group.index().view()) {
-            MailboxRow row = row(view, id).orElseThrow(Reads::noSuchMailbox);
+            MailboxRow row = served(view, id).orElseThrow(Reads::noSuchMailbox);
             requireHistory(row, afterModSeq);
             if (afterModSeq >= row.highestModSeq) {
                 return UidSet.EMPTY;
@@ -285,7 +298,7 @@ public final class Reads {
     Optional<MessageRow> message(long id, long uid) {
         Lock using = group.use();
         try (Index.View view = group.index().view()) {
-            Optional<MailboxRow> mailbox = row(view, id);
+            Optional<MailboxRow> mailbox = served(view, id);
             if (mailbox.isEmpty()) {
                 return Optional.empty();
             }
@@ -303,7 +316,7 @@ public final class Reads {
     public List<MessageRow> messages(long id, UidSet uids) {
         Lock using = group.use();
         try (Index.View view = group.index().view()) {
-            Flagged flagged = new Flagged(view, row(view, id).orElseThrow(Reads::noSuchMailbox));
+            Flagged flagged = new Flagged(view, served(view, id).orElseThrow(Reads::noSuchMailbox));
             List<MessageRow> found = new ArrayList<>();
             byte[] prefix = Keys.ofMailbox(Keys.MESSAGE, id);
             for (int i = 0; i < uids.ranges(); i++) {

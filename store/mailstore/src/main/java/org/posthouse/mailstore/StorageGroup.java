@@ -81,7 +81,7 @@ public final class StorageGroup implements ReplicatedState {
     private final WriteBehind writeBehind = new WriteBehind(this::syncIfOpen); // under state
     private volatile Index index; // under life
     private volatile Segments segments; // under life
-    private Meta meta = new Meta(); // under state
+    private volatile Meta meta = new Meta(); // under state
     private volatile int level = 1; // [Meta#level]
     private volatile Position applied = Position.START;
     private volatile OpenedBy openedBy;
@@ -307,13 +307,15 @@ public final class StorageGroup implements ReplicatedState {
                     accessVersion.incrementAndGet();
                 }
             }
-            case Entry.Raise _ -> level = meta.level;
+            case Entry.Raise _ -> {
+                level = meta.level;
+                knownMailboxes.forget();
+            }
             case Entry.Stage _, Entry.Expire _ -> {}
         }
         watchers.applied(work);
     }
 
-    /// As [Metadata#accessVersion].
     long accessVersion() {
         return accessVersion.get();
     }
@@ -549,7 +551,7 @@ public final class StorageGroup implements ReplicatedState {
         return level;
     }
 
-    /// Under `state`.
+    /// Under `state`, or to read what never changes again.
     public Meta meta() {
         return meta;
     }
@@ -583,7 +585,6 @@ public final class StorageGroup implements ReplicatedState {
         meta = next;
     }
 
-    /// The latch of this replica.
     public Gate gate() {
         return gate;
     }

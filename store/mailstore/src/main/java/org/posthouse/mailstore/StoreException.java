@@ -3,6 +3,7 @@ package org.posthouse.mailstore;
 /// Why the store did not do what it was asked. The message is safe to show to the client.
 public final class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1;
+    private static final String MOVING = "the mailbox is being moved";
 
     /// What a protocol makes an answer of.
     public enum Kind {
@@ -53,5 +54,15 @@ public final class StoreException extends RuntimeException {
     /// What a protocol makes an answer of.
     public Kind kind() {
         return kind;
+    }
+
+    /// Mail is on its way to another virtual server, or has gone there: look up its place again, and retry.
+    public static StoreException moving() {
+        return new StoreException(Kind.NOT_OPEN, MOVING);
+    }
+
+    /// Whether this is [#moving].
+    public boolean isMoving() {
+        return kind == Kind.NOT_OPEN && MOVING.equals(getMessage());
     }
 }

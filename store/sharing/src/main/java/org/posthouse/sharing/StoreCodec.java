@@ -68,11 +68,20 @@ final class StoreCodec {
         out.number(mailbox.id()).text(mailbox.user()).text(mailbox.name()).number(mailbox.uidValidity());
         out.text(mailbox.specialUse()).flag(mailbox.hasChildren()).flag(mailbox.subscribed());
         mailbox.acl().encode(out);
+        out.number(mailbox.number());
     }
 
     static Mailbox mailbox(ByteReader in, long tag) {
         return new Mailbox(
-                tag | in.number(), in.text(), in.text(), in.number(), in.text(), in.flag(), in.flag(), Acl.decode(in));
+                tag | in.number(),
+                in.text(),
+                in.text(),
+                in.number(),
+                in.text(),
+                in.flag(),
+                in.flag(),
+                Acl.decode(in),
+                in.number());
     }
 
     static Mailbox changed(Mailbox mailbox, long id, String name, Acl acl) {
@@ -84,7 +93,8 @@ final class StoreCodec {
                 mailbox.specialUse(),
                 mailbox.hasChildren(),
                 mailbox.subscribed(),
-                acl);
+                acl,
+                mailbox.number());
     }
 
     static void status(ByteWriter out, MailboxStatus status) {

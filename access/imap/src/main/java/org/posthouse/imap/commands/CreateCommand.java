@@ -28,7 +28,12 @@ final class CreateCommand implements ImapCommand {
         if (!said.endsWith("/")) {
             ListLine.correct(session, "", name, said); // RFC 9051 section 6.3.4
         }
-        return new Completed("MAILBOXID (" + ObjectIds.mailbox(created.mailboxId()) + ")", "CREATE completed");
+        // Another session may have deleted it already.
+        return session.store()
+                .mailbox(created.mailboxId())
+                .map(made -> new Completed(
+                        "MAILBOXID (" + ObjectIds.mailbox(session, made.number()) + ")", "CREATE completed"))
+                .orElseGet(() -> Completed.ok("CREATE completed"));
     }
 
     private static Action.Created create(Session session, String name, String use) throws IOException {

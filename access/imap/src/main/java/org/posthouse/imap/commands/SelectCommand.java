@@ -114,7 +114,7 @@ final class SelectCommand implements ImapCommand {
                 .text("] UIDs valid")
                 .endLine();
         out.text("* OK [MAILBOXID (")
-                .text(ObjectIds.mailbox(selected.mailboxId()))
+                .text(ObjectIds.mailbox(session, selected.mailboxNumber()))
                 .text(")] Ok")
                 .endLine();
         out.text("* OK [UIDNEXT ").number(view.uidNext()).text("] Next UID").endLine();

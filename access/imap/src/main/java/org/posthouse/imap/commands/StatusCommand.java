@@ -75,7 +75,7 @@ final class StatusCommand implements ImapCommand {
             Item item = items.get(i);
             out.text(i == 0 ? "" : " ").text(item.word).octet(' ');
             if (item == Item.MAILBOXID) {
-                out.text("(").text(ObjectIds.mailbox(mailbox.id())).octet(')');
+                out.text("(").text(ObjectIds.mailbox(session, mailbox.number())).octet(')');
                 continue;
             }
             out.number(

@@ -57,7 +57,9 @@ public record FetchItems(Session session, MessageRow row, OpenMessage message, S
             case BODY -> structure(out.text("BODY "), false);
             case BODYSTRUCTURE -> structure(out.text("BODYSTRUCTURE "), true);
             case EMAILID ->
-                out.text("EMAILID (").text(ObjectIds.email(row.bodyId())).octet(')');
+                out.text("EMAILID (")
+                        .text(ObjectIds.email(session, row.bodyId()))
+                        .octet(')');
             case THREADID -> {
                 String thread = ObjectIds.thread(headers());
                 out.text("THREADID ").text(thread == null ? "NIL" : "(" + thread + ")");

@@ -4,6 +4,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.imap.Responses;
 import org.posthouse.mail.TransferDecoder;
 import org.posthouse.mailstore.MailStore;
@@ -42,7 +43,7 @@ public sealed interface Stretch {
     void probe();
 
     /// What another node needs to know to send the same.
-    void describe(DataOutputStream out) throws IOException;
+    void describe(DataOutputStream out, LongUnaryOperator numbers) throws IOException;
 
     /// Takes bytes; the array is used again.
     interface Taker {
@@ -83,9 +84,9 @@ public sealed interface Stretch {
         }
 
         @Override
-        public void describe(DataOutputStream out) throws IOException {
+        public void describe(DataOutputStream out, LongUnaryOperator numbers) throws IOException {
             out.writeByte(KIND);
-            out.writeLong(bodyId);
+            out.writeLong(numbers.applyAsLong(bodyId));
             out.writeLong(from);
             out.writeLong(length);
         }
@@ -138,9 +139,9 @@ public sealed interface Stretch {
         }
 
         @Override
-        public void describe(DataOutputStream out) throws IOException {
+        public void describe(DataOutputStream out, LongUnaryOperator numbers) throws IOException {
             out.writeByte(KIND);
-            out.writeLong(bodyId);
+            out.writeLong(numbers.applyAsLong(bodyId));
             out.writeLong(start);
             out.writeLong(end);
             out.writeUTF(encoding);

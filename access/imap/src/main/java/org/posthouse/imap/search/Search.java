@@ -175,7 +175,8 @@ public final class Search {
             }
             case SearchKey.Header header ->
                 message.fits(header.text().inField(message.headers(header.field()), header.field()));
-            case SearchKey.Email email -> ObjectIds.email(message.row.bodyId()).equals(email.id());
+            case SearchKey.Email email ->
+                ObjectIds.email(session, message.row.bodyId()).equals(email.id());
             case SearchKey.InThread thread -> thread.id().equals(ObjectIds.thread(message.headers()));
             case SearchKey.Body body -> message.contains(body.text(), Where.BODY);
             case SearchKey.Text text -> message.contains(text.text(), Where.TEXT);

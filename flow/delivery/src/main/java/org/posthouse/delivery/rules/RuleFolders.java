@@ -21,7 +21,7 @@ import org.posthouse.sieve.SieveAction;
 public record RuleFolders(MailStore store, String user) {
     private static final String SHARED = "Shared/";
     private static final String OTHER_USERS = "Other Users/";
-    private static final Pattern OBJECT_ID = Pattern.compile("F[1-9]\\d{0,17}");
+    private static final Pattern OBJECT_ID = Pattern.compile("F[1-9]\\d{0,18}");
 
     /// By id, else by special use, else by name. Creates nothing.
     public Optional<Mailbox> find(SieveAction.Folder folder) {
@@ -43,8 +43,9 @@ public record RuleFolders(MailStore store, String user) {
             return Optional.empty();
         }
         String number = id.substring(1);
+        long mailboxId = store.numbers().mailboxId(store.numbers().shownAs(user, Long.parseUnsignedLong(number)));
         Predicate<Mailbox> original = mailbox -> firstId(mailbox).equals(number);
-        Optional<Mailbox> current = store.mailbox(Long.parseLong(number)).filter(this::allowed);
+        Optional<Mailbox> current = store.mailbox(mailboxId).filter(this::allowed);
         return current.filter(found -> name.isEmpty()
                         || (found.user().equals(user) && found.name().equals(name)))
                 .or(() -> name.isEmpty() ? Optional.empty() : exactly(name).filter(original))
@@ -57,7 +58,7 @@ public record RuleFolders(MailStore store, String user) {
                 .filter(each -> each.entry().equals(Annotation.FIRST_ID))
                 .map(Annotation::value)
                 .findFirst()
-                .orElse(Long.toString(mailbox.id()));
+                .orElse(Long.toString(store.numbers().shownTo(user, mailbox.number())));
     }
 
     Optional<Mailbox> byUse(String use) {

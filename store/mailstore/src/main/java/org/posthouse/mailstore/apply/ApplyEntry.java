@@ -39,6 +39,7 @@ public final class ApplyEntry {
                             "a log of level " + raise.level() + "; this release applies up to " + Meta.LEVEL);
                 }
                 work.meta.level = Math.max(work.meta.level, raise.level());
+                work.meta.origin = work.meta.origin == 0 ? raise.origin() : work.meta.origin;
                 yield ApplyResult.number(0);
             }
         };

@@ -6,9 +6,11 @@ import java.util.UUID;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.index.Meta;
 
 /// One entry of a storage group's log. A version byte, the kind, the leader's time; all kinds but `Open`, `Close`
 /// and `Recovered` carry the epoch under which they were proposed, and apply refuses any other than the current one.
@@ -82,7 +84,13 @@ public sealed interface Entry {
     record Recovered(long timeMillis) implements Entry {}
 
     /// Actions are applied by the rules of a higher level from here on ([Meta#level]). Earlier releases cannot read it.
-    record Raise(long timeMillis, Epoch epoch, int level) implements Entry {}
+    ///
+    /// @param origin becomes [Meta#origin] if the store has none yet; 0 below [Meta#LEVEL_OF_MOVES]
+    record Raise(long timeMillis, Epoch epoch, int level, int origin) implements Entry {
+        public Raise(long timeMillis, Epoch epoch, int level) {
+            this(timeMillis, epoch, level, level < Meta.LEVEL_OF_MOVES ? 0 : ObjectNumbers.newOrigin());
+        }
+    }
 
     private static ByteWriter begin(int capacity, int kind, long timeMillis) {
         return new ByteWriter(capacity).octet(VERSION).octet(kind).number(timeMillis);
@@ -135,10 +143,11 @@ public sealed interface Entry {
                 yield (expire.expungedMillis == expire.recordsMillis ? out : out.number(expire.expungedMillis)).done();
             }
             case Recovered recovered -> begin(16, 7, recovered.timeMillis).done();
-            case Raise raise ->
-                epoch(begin(32, 8, raise.timeMillis), raise.epoch)
-                        .number(raise.level)
-                        .done();
+            case Raise raise -> {
+                ByteWriter out =
+                        epoch(begin(32, 8, raise.timeMillis), raise.epoch).number(raise.level);
+                yield (raise.origin == 0 ? out : out.number(raise.origin)).done();
+            }
         };
     }
 
@@ -159,7 +168,7 @@ public sealed interface Entry {
             case 5 -> expire(time, in);
             case 6 -> new Open(time, in.text(), in.number(), in.number());
             case 7 -> new Recovered(time);
-            case 8 -> new Raise(time, epoch(in), in.smallNumber());
+            case 8 -> new Raise(time, epoch(in), in.smallNumber(), in.atEnd() ? 0 : in.smallNumber());
             default -> throw new IllegalArgumentException("unknown log entry type " + kind);
         };
     }

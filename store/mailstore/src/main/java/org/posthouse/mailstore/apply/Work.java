@@ -73,6 +73,9 @@ public final class Work {
     /// @throws StoreException `NO_SUCH_MAILBOX` if it is not
     MailboxRow mailbox(long id) {
         MailboxRow row = mailboxOrDead(id);
+        if (row != null && row.moving) {
+            throw StoreException.moving();
+        }
         if (row == null || row.dead) {
             throw new StoreException(Kind.NO_SUCH_MAILBOX, "the mailbox no longer exists");
         }
@@ -94,8 +97,20 @@ public final class Work {
 
     /// Forgets a mailbox' row.
     void drop(long mailbox) {
+        MailboxRow row = mailboxOrDead(mailbox);
+        if (row != null) {
+            unlist(Keys.MAILBOX_NUMBER, row.firstNumber, mailbox);
+        }
         mailboxes.remove(mailbox);
         rows.delete(Keys.ofMailbox(Keys.MAILBOX, mailbox));
+    }
+
+    /// Stops finding an object by its number, unless a later arrival has that by now.
+    void unlist(byte table, long firstNumber, long id) {
+        byte[] key = Keys.longKey(table, firstNumber);
+        if (firstNumber != 0 && Arrays.equals(rows.get(key), MailboxActions.idValue(id))) {
+            rows.delete(key);
+        }
     }
 
     void add(MailboxRow mailbox) {
@@ -339,9 +354,10 @@ public final class Work {
         Rows.BodyRow body = Rows.BodyRow.decode(rows.get(key));
         long references = body.references() + change;
         if (references > 0) {
-            rows.put(key, new Rows.BodyRow(references, body.length(), body.crc32c()).encode());
+            rows.put(key, body.withReferences(references).encode());
         } else {
             rows.delete(key);
+            unlist(Keys.BODY_NUMBER, body.firstNumber(), bodyId);
             rows.writeLocal(Keys.summary(bodyId), null);
             dropPlaces(bodyId);
         }
@@ -368,7 +384,7 @@ public final class Work {
             rows.replace(
                     keys[i],
                     values[i],
-                    new Rows.BodyRow(body.references() + more[i], body.length(), body.crc32c()).encode());
+                    body.withReferences(body.references() + more[i]).encode());
         }
     }
 

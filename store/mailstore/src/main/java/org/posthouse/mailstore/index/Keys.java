@@ -9,6 +9,10 @@ import java.util.UUID;
 ///
 /// | | key | value |
 /// |---|---|---|
+/// | `1` | number | the id of a mailbox that came from another store ([ObjectNumbers]) |
+/// | `2` | number | the same for a body |
+/// | `3` | owner, 0, folder, 0 | [MoveMark] |
+/// | `3` | owner, 0, folder, 0, mailbox | the mailbox belongs to that move |
 /// | `A` | | [Meta], in part local |
 /// | `B` | body | [Rows.BodyRow] |
 /// | `C` | mailbox, mod-sequence, uid | of an expunged message: the mod-sequence at which it came |
@@ -40,10 +44,13 @@ import java.util.UUID;
 /// | `k` | user | that index' header, local |
 /// | `w` | body | nothing: a copy could not get it ([MissingBodies]), local |
 public final class Keys {
+    public static final byte MAILBOX_NUMBER = '1';
+    public static final byte BODY_NUMBER = '2';
+    public static final byte MOVE = '3';
     private static final byte META = 'A';
     public static final byte BODY = 'B';
     public static final byte CHANGE = 'C';
-    static final byte DELIVERY = 'D';
+    public static final byte DELIVERY = 'D';
     public static final byte ANNOTATION = 'E';
     public static final byte SEGMENT = 'F';
     public static final byte GONE = 'G';
@@ -58,7 +65,7 @@ public final class Keys {
     public static final byte FLAGS = 'P';
     public static final byte QUEUE = 'Q';
     public static final byte MESSAGE = 'R';
-    static final byte SESSION = 'S';
+    public static final byte SESSION = 'S';
     public static final byte TRANSPORT = 'T';
     public static final byte USER = 'U';
     public static final byte DELETION = 'V';
@@ -297,7 +304,7 @@ public final class Keys {
         return true;
     }
 
-    private static byte[] longKey(byte table, long number) {
+    public static byte[] longKey(byte table, long number) {
         return ByteBuffer.allocate(9).put(table).putLong(number).array();
     }
 

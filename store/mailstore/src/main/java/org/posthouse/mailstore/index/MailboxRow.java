@@ -6,6 +6,7 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
+import org.posthouse.mailstore.ObjectNumbers;
 
 /// A mailbox as the index holds it, with the counts that make STATUS cheap. Mutable: apply decodes one, changes
 /// it, and writes it back; readers decode their own.
@@ -32,6 +33,12 @@ public final class MailboxRow {
 
     /// When it was last renamed, restored or given a special use; 0 if never. Retention counts from no earlier time.
     public long placedSeconds;
+
+    /// Its number if it came from another store ([ObjectNumbers]), else 0.
+    public long firstNumber;
+
+    /// It is [#dead] only because it is moving, or has moved.
+    public boolean moving;
 
     // of the entry that is applied
     FlagWord claimed = FlagWord.NONE; // flags that it gives to messages, or may
@@ -64,6 +71,10 @@ public final class MailboxRow {
         }
         row.acl = Acl.decode(in);
         row.placedSeconds = in.atEnd() ? 0 : in.number();
+        if (!in.atEnd()) {
+            row.firstNumber = in.number();
+            row.moving = in.flag();
+        }
         return row;
     }
 
@@ -75,7 +86,15 @@ public final class MailboxRow {
         out.number(historyFloor).flag(dead).number(keywords.size());
         keywords.forEach(out::text);
         acl.encode(out);
+        if (firstNumber != 0 || moving) {
+            return out.number(placedSeconds).number(firstNumber).flag(moving).done();
+        }
         return (placedSeconds == 0 ? out : out.number(placedSeconds)).done();
+    }
+
+    /// @param origin of this store
+    public long number(int origin) {
+        return firstNumber == 0 ? ObjectNumbers.of(origin, id) : firstNumber;
     }
 
     public boolean isPublic() {

@@ -11,7 +11,7 @@ public final class Meta {
     /// The same with [#level] at its end.
     static final int FORMAT_WITH_LEVEL = 4;
     /// The highest level that this release can apply by.
-    public static final int LEVEL = 8;
+    public static final int LEVEL = 9;
     /// From here on there is room for 250 keywords, those that no message has are free again, no mail is refused for
     /// one, names of mailboxes may have wildcards, and users begin with more than INBOX.
     public static final int LEVEL_OF_KEYWORDS = 2;
@@ -41,6 +41,9 @@ public final class Meta {
 
     /// From this level on there are legal holds, and mailboxes have [MailboxRow#placedSeconds].
     public static final int LEVEL_OF_HOLDS = 8;
+
+    /// From this level on, the store has an [#origin], and mail moves between stores.
+    public static final int LEVEL_OF_MOVES = 9;
 
     /// Set in the stored level from [#LEVEL_OF_COMPRESSION] on. Earlier releases ignore an unknown level and discard an
     /// index of an unknown format, but fail to open one whose level overflows an int.
@@ -76,6 +79,9 @@ public final class Meta {
     /// first release did, and what they write can be read by it.
     public int level = 1;
 
+    /// Tells this store from others in [ObjectNumbers]; 0 before [#LEVEL_OF_MOVES].
+    public int origin;
+
     public Meta copy() {
         return decode(encode());
     }
@@ -102,7 +108,10 @@ public final class Meta {
         out.number(openVersion).number(closedVersion).flag(open);
         out.number(timeMillis).number(elapsedMillis).number(elapsedInEpoch);
         out.number(bodyNext).number(mailboxNext).number(uidValidityLast).number(sessions);
-        return level == 1 ? out : out.number(level < LEVEL_OF_COMPRESSION ? level : DOWNGRADE_GUARD | level);
+        if (level > 1) {
+            out.number(level < LEVEL_OF_COMPRESSION ? level : DOWNGRADE_GUARD | level);
+        }
+        return level < LEVEL_OF_MOVES ? out : out.number(origin);
     }
 
     public static Meta decode(byte[] value) {
@@ -139,6 +148,7 @@ public final class Meta {
             throw new IllegalStateException("the store has level " + meta.level + ", this release reads up to " + LEVEL
                     + ": upgrade this node");
         }
+        meta.origin = meta.level < LEVEL_OF_MOVES ? 0 : in.smallNumber();
         return meta;
     }
 }

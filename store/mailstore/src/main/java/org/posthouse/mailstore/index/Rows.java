@@ -3,6 +3,7 @@ package org.posthouse.mailstore.index;
 import java.util.List;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.ContentHash;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.segments.SegmentRecord;
 
 /// The values of the index' smaller tables ([Keys] lists them all).
@@ -72,18 +73,31 @@ public final class Rows {
     }
 
     /// A body and how many message rows name it.
-    public record BodyRow(long references, long length, int crc32c) {
+    ///
+    /// @param firstNumber its number if it came from another store ([ObjectNumbers]), else 0
+    public record BodyRow(long references, long length, int crc32c, long firstNumber) {
+        public BodyRow(long references, long length, int crc32c) {
+            this(references, length, crc32c, 0);
+        }
+
+        public BodyRow withReferences(long count) {
+            return new BodyRow(count, length, crc32c, firstNumber);
+        }
+
+        /// @param origin of this store
+        public long number(int origin, long id) {
+            return firstNumber == 0 ? ObjectNumbers.of(origin, id) : firstNumber;
+        }
+
         public static BodyRow decode(byte[] value) {
             ByteReader in = new ByteReader(value);
-            return new BodyRow(in.number(), in.number(), in.fixed32());
+            return new BodyRow(in.number(), in.number(), in.fixed32(), in.atEnd() ? 0 : in.number());
         }
 
         public byte[] encode() {
-            return new ByteWriter(16)
-                    .number(references)
-                    .number(length)
-                    .fixed32(crc32c)
-                    .done();
+            ByteWriter out =
+                    new ByteWriter(24).number(references).number(length).fixed32(crc32c);
+            return (firstNumber == 0 ? out : out.number(firstNumber)).done();
         }
     }
 

@@ -80,7 +80,10 @@ class FormerLayoutTest {
         users.add(StoreFixture.USER);
         for (String user : users) {
             for (Mailbox mailbox : at.store.mailboxes(user)) {
-                found.add(mailbox + " " + at.store.status(mailbox.id()));
+                // The upgrade gives the store its origin, which clients do not see.
+                long shown = at.store.numbers().shownTo(user, mailbox.number());
+                found.add(mailbox.toString().replace("number=" + mailbox.number(), "number=" + shown) + " "
+                        + at.store.status(mailbox.id()));
                 found.add(at.store.changes(mailbox.id(), 0).toString());
                 MailboxView view = at.store.view(mailbox.id());
                 for (int i = 0; i < view.size(); i++) {

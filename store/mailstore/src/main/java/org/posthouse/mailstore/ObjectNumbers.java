@@ -1,0 +1,104 @@
+package org.posthouse.mailstore;
+
+import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.MoveMark;
+import org.posthouse.mailstore.index.Rows;
+
+/// Ids of mailboxes and bodies mean something in one store only, and change when mail moves. A *number* stays, and is
+/// unique in the cluster: the random *origin* of the store that made the object, and its id there. Use numbers in
+/// whatever clients, tokens and plans keep. Origin 0 means the store that is asked: it had none before
+/// [Meta#LEVEL_OF_MOVES].
+public class ObjectNumbers {
+    private static final int ID_BITS = 40;
+    private static final int ORIGINS = 1 << 23;
+
+    private final StoreSource source;
+
+    public ObjectNumbers(StoreSource source) {
+        this.source = source;
+    }
+
+    /// From 2 on, since JMAP has used the numbers of origin 1.
+    public static int newOrigin() {
+        return new SecureRandom().nextInt(2, ORIGINS);
+    }
+
+    public static long of(int origin, long id) {
+        return (long) origin << ID_BITS | id;
+    }
+
+    private static int origin(long number) {
+        return (int) (number >>> ID_BITS);
+    }
+
+    private static long firstId(long number) {
+        return number & ((1L << ID_BITS) - 1);
+    }
+
+    /// The id under which a store would have an object, or 0.
+    ///
+    /// @param rows reads a row of its index
+    /// @param table [Keys#MAILBOX_NUMBER] or [Keys#BODY_NUMBER]
+    public static long id(UnaryOperator<byte[]> rows, int origin, byte table, long number) {
+        byte[] arrived = rows.apply(Keys.longKey(table, number));
+        if (arrived != null) {
+            return new ByteReader(arrived).number();
+        }
+        return origin(number) == origin || origin(number) == 0 ? firstId(number) : 0;
+    }
+
+    /// The id for [MailStore#mailbox(long)]; 0, which none has, if the mailbox was never here.
+    public long mailboxId(long number) {
+        return source.read(index -> id(index::get, origin(), Keys.MAILBOX_NUMBER, number));
+    }
+
+    /// The same for the body of a message.
+    ///
+    /// @param mailboxId where the message is
+    public long bodyId(long mailboxId, long number) {
+        return source.read(index -> id(index::get, origin(), Keys.BODY_NUMBER, number));
+    }
+
+    public long ofBody(long bodyId) {
+        byte[] row = source.read(index -> index.get(Keys.body(bodyId)));
+        return row == null ? of(origin(), bodyId) : Rows.BodyRow.decode(row).number(origin(), bodyId);
+    }
+
+    /// A number as a user's clients get it: without the origin of the store where the user began. So ids from before
+    /// there were moves stay as they were.
+    public long shownTo(String user, long number) {
+        return origin(number) == home(user) ? firstId(number) : number;
+    }
+
+    /// The reverse of [#shownTo].
+    public long shownAs(String user, long shown) {
+        return origin(shown) == 0 ? of(home(user), shown) : shown;
+    }
+
+    /// Rises like that of the store's epochs, but stays the same when the user moves.
+    public long generation(String user) {
+        return source.group().meta().generation + mark(user).generationOffset();
+    }
+
+    /// Whether a user's mail has moved away, or is just about to.
+    public boolean hasLeft(String user) {
+        MoveMark.State state = mark(user).state();
+        return state == MoveMark.State.FROZEN || state == MoveMark.State.ELSEWHERE;
+    }
+
+    private int home(String user) {
+        int home = mark(user).home();
+        return home == 0 ? origin() : home;
+    }
+
+    private MoveMark mark(String user) {
+        return source.read(index -> MoveMark.read(index::get, MoveScope.ofUser(source.stored(user))));
+    }
+
+    private int origin() {
+        return source.group().meta().origin;
+    }
+}
