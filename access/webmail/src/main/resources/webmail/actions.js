@@ -2,11 +2,12 @@
 import {confirmed} from './dialogs.js';
 import {h, toast} from './dom.js';
 import {chooseFolder, removal} from './folder-dialogs.js';
-import {folderById, folderByRole, needFolder} from './folders.js';
+import {folderById, folderByRole, mayFileAs, needFolder, onlyCopies} from './folders.js';
 import {batches, call, ownAccount} from './jmap.js';
 import {refresh} from './push.js';
 import {go} from './route.js';
 import {emailsHere, emailsOf, scope, selected, update, view} from './threads.js';
+import {transfer} from './transfer.js';
 import {t} from './words.js';
 
 let lastUndo = null;
@@ -41,21 +42,27 @@ export function flag(threadIds) {
 
 /** From a search, one's own replies and drafts stay where they are, unless they are deleted or all there is. */
 function movable(threadId, target) {
-  const kept = scope() || target.role === 'trash' ? [] : ['sent', 'drafts'].map(role => folderByRole(role)?.id);
+  const kept = scope() || target.role === 'trash' ? []
+    : ['sent', 'drafts'].map(role => folderByRole(role, view.accountId)?.id);
   const others = emailsHere(threadId).filter(email => !kept.some(id => email.mailboxIds[id]));
   return others.length ? others : emailsHere(threadId);
 }
 
+const sourcesOf = email => scope() ? [scope().id] : Object.keys(email.mailboxIds);
+
+const sayMoved = (threadIds, target) => toast(t('moved', {count: threadIds.length, folder: target.label}),
+  {action: h('button', {'data-command': 'undo'}, t('undo'))});
+
 export async function moveTo(threadIds, target) {
   const {accountId} = view;
   const emails = threadIds.flatMap(id => movable(id, target));
-  if (target.accountId !== accountId) return copyTo(emails, target);
+  if (onlyCopies(accountId, scope(), target)) return copyTo(emails, target);
+  if (target.accountId !== accountId) return moveToAccount(threadIds, emails, target);
   const junk = target.role === 'junk';
   const judged = junk || scope()?.role === 'junk' && target.role !== 'trash';
   const verdict = judged && {'keywords/$junk': junk || null, 'keywords/$notjunk': !junk || null};
   const patches = emails.map(email => {
-    const sources = scope() ? [scope().id] : Object.keys(email.mailboxIds);
-    const left = Object.fromEntries(sources.map(id => [`mailboxIds/${id}`, null]));
+    const left = Object.fromEntries(sourcesOf(email).map(id => [`mailboxIds/${id}`, null]));
     return [email.id, {...left, [`mailboxIds/${target.id}`]: true, ...verdict}];
   });
   const before = patches.map(([id, patch], i) => [id, Object.fromEntries(Object.keys(patch).map(path => {
@@ -65,9 +72,19 @@ export async function moveTo(threadIds, target) {
   leave(threadIds);
   const moving = change(accountId, patches);
   lastUndo = () => moving.then(() => change(accountId, before));
-  toast(t('moved', {count: threadIds.length, folder: target.label}),
-    {action: h('button', {'data-command': 'undo'}, t('undo'))});
+  sayMoved(threadIds, target);
   await moving;
+}
+
+async function moveToAccount(threadIds, emails, target) {
+  const both = [view.accountId, target.accountId];
+  const transfers = emails.map(email => ({id: email.id, into: [target.id], leave: sourcesOf(email)}));
+  const back = [];
+  leave(threadIds);
+  lastUndo = null;
+  await transfer(...both, transfers, back).finally(() => refresh(both));
+  lastUndo = () => transfer(...both.toReversed(), back).finally(() => refresh(both));
+  sayMoved(threadIds, target);
 }
 
 export async function undo() {
@@ -77,12 +94,12 @@ export async function undo() {
   await undoing;
 }
 
-/** Between one's own and public folders the original stays. */
 async function copyTo(emails, target) {
-  const fromAccountId = view.accountId;
-  for (const batch of batches(emails)) {
-    const create = Object.fromEntries(batch.map(({id}, i) => [`copy${i}`, {id, mailboxIds: {[target.id]: true}}]));
-    await call(target.accountId, ['Email/copy', {fromAccountId, create}]);
+  const {accountId} = view;
+  if (target.accountId === accountId) {
+    await update(accountId, emails.map(({id}) => [id, {[`mailboxIds/${target.id}`]: true}]));
+  } else {
+    await transfer(accountId, target.accountId, emails.map(({id}) => ({id, into: [target.id], leave: []})));
   }
   toast(t('copied', {folder: target.label}));
   await refresh([target.accountId]);
@@ -94,12 +111,14 @@ export async function move(threadIds) {
 }
 
 export async function moveToRole(threadIds, role) {
-  if (view.accountId === ownAccount() && scope()?.role !== role) await moveTo(threadIds, await needFolder(role));
+  const {accountId} = view;
+  if (scope()?.role === role || !mayFileAs(role, accountId, scope())) return;
+  await moveTo(threadIds, accountId === ownAccount() ? await needFolder(role) : folderByRole(role, accountId));
 }
 
 export async function remove(threadIds) {
   const {accountId} = view;
-  if (accountId === ownAccount() && scope()?.role !== 'trash') return moveToRole(threadIds, 'trash');
+  if (scope()?.role !== 'trash' && mayFileAs('trash', accountId, scope())) return moveToRole(threadIds, 'trash');
   const folder = scope();
   if (!folder?.myRights.mayRemoveItems) return;
   const emails = threadIds.flatMap(emailsHere);

@@ -4,19 +4,23 @@ import {closeComposer, compose} from './composer.js';
 import {spelledOut} from './conversation.js';
 import {nameOf} from './dom.js';
 import {Draft} from './draft.js';
-import {call, ownAccount, session} from './jmap.js';
+import {SHARING, call, ownAccount, session, sessionEvents} from './jmap.js';
 import {parseAddresses} from './recipients.js';
 import {view} from './threads.js';
 import {longDate, t} from './words.js';
 
 const REFERENCES_MAX = 20;
 
+const IDENTITY = ['name', 'email', 'replyTo', 'textSignature', 'isDelegated'];
+
 let known;
+sessionEvents.addEventListener('change', () => known = null);
 
 /** The addresses that the reader may send from, the main one first. */
 export async function identities({fresh} = {}) {
   if (!known || fresh) {
-    const [{list}] = await call(ownAccount(), ['Identity/get', {ids: null}]);
+    const properties = SHARING in session.capabilities ? IDENTITY : null;
+    const [{list}] = await call(ownAccount(), ['Identity/get', {ids: null, properties}]);
     known = list.sort((a, b) => same(b, {email: session.username}) - same(a, {email: session.username}));
   }
   return known;
@@ -24,7 +28,19 @@ export async function identities({fresh} = {}) {
 
 const same = (a, b) => a.email?.toLowerCase() === b.email?.toLowerCase();
 
-const identityAmong = (mine, people) => mine.find(identity => people.some(each => same(each, identity))) ?? mine[0];
+const identityAmong = (mine, people) => mine.find(identity => people.some(each => same(each, identity)));
+
+/**
+ * In a shared account the reader answers as its owner, if allowed. In the own one, somebody else's address is used only
+ * for mail that was sent to it and not to the reader.
+ */
+function identityFor(email, mine) {
+  const [from, recipients] = [email.from ?? [], [...email.to ?? [], ...email.cc ?? []]];
+  const [own, delegated] = [mine.filter(each => !each.isDelegated), mine.filter(each => each.isDelegated)];
+  const owner = identityAmong(delegated, [{email: session.accounts[email.accountId]?.name}]);
+  if (owner) return identityAmong([owner, ...delegated], recipients) ?? owner;
+  return identityAmong(own, [...from, ...recipients]) ?? identityAmong(delegated, recipients) ?? mine[0];
+}
 
 const signature = identity => identity.textSignature ? `\n\n-- \n${identity.textSignature}` : '';
 
@@ -42,10 +58,10 @@ export const writeTo = url =>
 /** @param how 'reply', 'replyAll' or 'forward' */
 export async function answer(id, how) {
   const [email, mine] = await Promise.all([loadEmail(view.accountId, id), identities()]);
-  const identity = identityAmong(mine, [email.from, email.to, email.cc].flatMap(people => people ?? []));
+  const identity = identityFor(email, mine);
   const text = (await textOf(email)).trimEnd();
   const {below, ...fields} = how === 'forward' ? await forward(email, text)
-    : reply(email, text, mine, how === 'replyAll');
+    : reply(email, text, mine.filter(each => !each.isDelegated || each === identity), how === 'replyAll');
   const source = {accountId: email.accountId, id, keyword: how === 'forward' ? '$forwarded' : '$answered'};
   const draft = new Draft({identity, source, text: `${signature(identity)}\n\n${below}\n`, ...fields});
   if (await closeComposer()) compose(draft, mine);
@@ -101,7 +117,7 @@ export async function editDraft(id) {
   const [email, mine] = await Promise.all([loadEmail(ownAccount(), id), identities()]);
   compose(new Draft({
     id,
-    identity: identityAmong(mine, email.from ?? []),
+    identity: identityAmong(mine, email.from ?? []) ?? mine[0],
     to: email.to ?? [],
     cc: email.cc ?? [],
     bcc: email.bcc ?? [],

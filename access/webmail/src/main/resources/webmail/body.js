@@ -11,11 +11,14 @@ const SCROLL_BAR_PIXELS = 16;
 const LINK = /(https?:\/\/[^\s<>"]*[^\s<>".,;:!?)\]'])/;
 const darkSystem = matchMedia('(prefers-color-scheme: dark)');
 
+/** In a team's Sent, the member who sent a message. Anywhere else, anybody may have written it. */
+export const SENT_BY = 'header:X-Posthouse-Sent-By:asAddresses';
+
 export async function loadEmail(accountId, id) {
   const [{list}] = await call(accountId, ['Email/get', {
     ids: [id],
     properties: ['blobId', 'messageId', 'inReplyTo', 'references', 'from', 'to', 'cc', 'bcc', 'replyTo', 'subject',
-      'sentAt', 'receivedAt', 'textBody', 'htmlBody', 'attachments', 'bodyValues'],
+      'sender', SENT_BY, 'sentAt', 'receivedAt', 'textBody', 'htmlBody', 'attachments', 'bodyValues'],
     fetchTextBodyValues: true,
     maxBodyValueBytes: TEXT_BYTES_MAX,
   }]);

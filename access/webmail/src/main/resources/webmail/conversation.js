@@ -1,8 +1,9 @@
 // The open conversation. Messages that are on the screen stay untouched when others come and go.
 import {markSeen} from './actions.js';
-import {bodyOf, downloadUrl, fileLabel, filesOf, loadEmail} from './body.js';
+import {SENT_BY, bodyOf, downloadUrl, fileLabel, filesOf, loadEmail} from './body.js';
 import {avatar, blank, commandButton, fill, h, icon, nameOf} from './dom.js';
 import {folderById} from './folders.js';
+import {ownAccount} from './jmap.js';
 import {actionButtons, isMe} from './list.js';
 import {rulesOffered} from './rule-store.js';
 import {emailsOf, knowsThread, threadEvents, view} from './threads.js';
@@ -10,12 +11,21 @@ import {longDate, shortDate, t} from './words.js';
 
 export const spelledOut = people => people.map(({name, email}) => name ? `${name} <${email}>` : email).join(', ');
 
-function details(email) {
+/** Who sent it in the author's name, if anybody. */
+function sentBy(email, listed) {
+  const teamCopy = email.accountId !== ownAccount()
+    && Object.keys(listed.mailboxIds).some(id => folderById(email.accountId, id)?.role === 'sent');
+  return (teamCopy && email[SENT_BY] || email.sender)
+    ?.filter(person => !email.from?.some(author => author.email?.toLowerCase() === person.email?.toLowerCase()));
+}
+
+function details(email, senders) {
   const [to, cc] = [email.to, email.cc]
     .map(people => people?.map(person => isMe(person) ? t('me') : nameOf(person)).join(', '));
-  const names = [to && t('toNames', {names: to}), cc && `${t('cc')}: ${cc}`].filter(Boolean).join(' · ');
-  const lines = [[t('from'), email.from], [t('replyTo'), email.replyTo], [t('to'), email.to], [t('cc'), email.cc],
-    [t('bcc'), email.bcc]].filter(([, people]) => people?.length);
+  const names = [to && t('toNames', {names: to}), cc && `${t('cc')}: ${cc}`,
+    senders?.length && `${t('sentBy')}: ${senders.map(nameOf).join(', ')}`].filter(Boolean).join(' · ');
+  const lines = [[t('from'), email.from], [t('sentBy'), senders], [t('replyTo'), email.replyTo], [t('to'), email.to],
+    [t('cc'), email.cc], [t('bcc'), email.bcc]].filter(([, people]) => people?.length);
   const original = {blobId: email.blobId, name: 'message.eml', type: 'message/rfc822'};
   return h('details.envelope', h('summary', h('bdi', names || t('noRecipient'))),
     h('dl', lines.map(([label, people]) => [h('dt', label), h('dd', h('bdi', spelledOut(people)))]),
@@ -40,8 +50,9 @@ function message(listed, unfolded) {
       h('time.short', {datetime: listed.receivedAt}, shortDate(listed.receivedAt)),
       h('time.long', {datetime: listed.receivedAt}, longDate(listed.receivedAt))),
     h('bdi.preview', listed.preview));
+  const editButton = accountId === ownAccount() && commandButton('editDraft', 'write', t('editDraft'));
   const article = h('article.message', {class: draft && 'unsent', 'data-email': listed.id},
-    h('div.message-head', avatar(sender), toggle, draft ? commandButton('editDraft', 'write', t('editDraft')) : [
+    h('div.message-head', avatar(sender), toggle, draft ? editButton : [
       commandButton('reply', 'reply', t('reply')),
       commandButton('forward', 'forward', t('forward'), {class: rulesOffered() && 'wide'}),
       rulesOffered() && commandButton('messageMenu', 'more', t('messageMenu')),
@@ -53,7 +64,7 @@ function message(listed, unfolded) {
     if (!open || loading || content.hasChildNodes()) return;
     loading = true;
     const email = await loadEmail(accountId, listed.id).finally(() => loading = false);
-    content.replaceChildren(details(email), h('div.body', bodyOf(email), files(email)));
+    content.replaceChildren(details(email, sentBy(email, listed)), h('div.body', bodyOf(email), files(email)));
     article.dataset.recipients = (email.to?.length ?? 0) + (email.cc?.length ?? 0);
     article.dispatchEvent(new Event('loaded', {bubbles: true}));
   }

@@ -1,11 +1,12 @@
 // Choosing, making, renaming, emptying and deleting folders.
 import {buttons, confirmed, dialog, form} from './dialogs.js';
 import {field, h, icon, select} from './dom.js';
-import {accounts, folderById, foldersOf, loadFolders, pictureOf} from './folders.js';
+import {accountName, accounts, folderById, foldersOf, loadFolders, onlyCopies, pictureOf} from './folders.js';
 import {MAIL, batchSize, call, ownAccount, resultOf, session} from './jmap.js';
 import {refresh} from './push.js';
 import {go, link} from './route.js';
-import {view} from './threads.js';
+import {shareFolder} from './share-dialog.js';
+import {scope, view} from './threads.js';
 import {t} from './words.js';
 
 export const choice = (picture, label, onclick, note) =>
@@ -17,9 +18,13 @@ export function chooseFolder() {
     && !(folder.accountId === view.accountId && folder.id === view.folder?.id));
   return dialog(t('move'), close => {
     const choices = h('ul.choices');
-    const matching = () => targets.filter(each => each.path.toLowerCase().includes(box.value.trim().toLowerCase()));
-    const draw = () => choices.replaceChildren(...matching().map(folder => choice(pictureOf(folder), folder.path,
-      () => close(folder), folder.accountId !== view.accountId && t('asCopy'))));
+    const owner = folder => folder.accountId === ownAccount() ? '' : accountName(folder.accountId);
+    const note = folder =>
+      [owner(folder), onlyCopies(view.accountId, scope(), folder) && t('asCopy')].filter(Boolean).join(', ');
+    const matching = () => targets.filter(each => box.value.toLowerCase().split(' ')
+      .every(word => `${each.path} ${owner(each)}`.toLowerCase().includes(word)));
+    const draw = () => choices.replaceChildren(...matching().map(folder =>
+      choice(pictureOf(folder), folder.path, () => close(folder), note(folder))));
     const box = h('input', {'aria-label': t('findFolder'), placeholder: t('findFolder'), oninput: draw});
     draw();
     return form(() => box.value && matching().length && close(matching()[0]), box, choices);
@@ -84,7 +89,9 @@ export function removal(emails, folder) {
 }
 
 async function empty(folder) {
-  if (await confirmed(t('emptyNow'), t('destroyOwn', {count: folder.totalEmails}), t('delete'))) {
+  const count = folder.totalEmails;
+  const text = folder.accountId === ownAccount() ? t('destroyOwn', {count}) : t('destroyPublic', {count});
+  if (await confirmed(t('emptyNow'), text, t('delete'))) {
     await changeAll(folder, {}, emails => removal(emails, folder));
   }
 }
@@ -93,10 +100,12 @@ export async function folderMenu() {
   const folder = folderById(view.accountId, view.folder.id);
   const {myRights, role} = folder;
   const entries = [
-    ['read', t('markAllRead'), markAllRead],
+    myRights.maySetSeen && ['read', t('markAllRead'), markAllRead],
+    myRights.mayShare && ['public', t('share'), shareFolder],
     !role && myRights.mayRename && ['write', t('renameFolder'), () => editFolder(folder.accountId, folder)],
     !role && myRights.mayDelete && ['trash', t('deleteFolder'), deleteFolder],
-    ['trash', 'junk'].includes(role) && folder.totalEmails && ['trash', t('emptyNow'), empty],
+    ['trash', 'junk'].includes(role) && folder.totalEmails && myRights.mayRemoveItems
+      && ['trash', t('emptyNow'), empty],
     folder.accountId === ownAccount() && ['reply', t('recoverDeleted'), () => location.assign(link({page: 'deleted'}))],
   ].filter(Boolean);
   const chosen = await dialog(folder.label,

@@ -1,5 +1,5 @@
-// The folders (JMAP's mailboxes) of the reader's own account and of the public one.
-import {MAIL, call, ownAccount, session} from './jmap.js';
+// The folders (JMAP's mailboxes) of the reader's own account, of those that others share, and the public ones.
+import {MAIL, Refusal, call, ownAccount, session, sessionEvents} from './jmap.js';
 import {language, t} from './words.js';
 
 const ROLES = ['inbox', 'drafts', 'sent', 'archive', 'junk', 'trash'];
@@ -12,9 +12,25 @@ export const folderEvents = new EventTarget();
 /** The out-of-office reply: isEnabled, fromDate, toDate. It is loaded with the folders, since the inbox shows it. */
 export const vacation = {};
 
+/** Accounts whose server did not answer when last asked. */
+export const unavailable = new Set();
+
+export const isPublic = accountId => accountId === 'public';
+
+export const accountName = accountId => isPublic(accountId) ? t('publicFolders')
+  : accountId === 'shared' ? t('sharedFolders') : session.accounts[accountId]?.name;
+
+const accountRank = id => id === ownAccount() ? -2 : ['shared', 'public'].indexOf(id);
+
+/** The reader's own first, then other users' and teams'. */
 export const accounts = () => Object.keys(session.accounts)
   .filter(id => MAIL in session.accounts[id].accountCapabilities)
-  .sort((a, b) => (b === ownAccount()) - (a === ownAccount()));
+  .sort((a, b) => accountRank(a) - accountRank(b) || accountName(a).localeCompare(accountName(b), language));
+
+sessionEvents.addEventListener('change', () => {
+  [...byAccount.keys()].filter(id => !session.accounts[id]).forEach(id => byAccount.delete(id));
+  folderEvents.dispatchEvent(new Event('change'));
+});
 
 /** In the order of the tree. Each also has accountId, label, path and depth. */
 export const foldersOf = accountId => byAccount.get(accountId) ?? [];
@@ -23,12 +39,21 @@ export const folderById = (accountId, id) => foldersOf(accountId).find(folder =>
 
 export const folderByRole = (role, accountId = ownAccount()) => foldersOf(accountId).find(each => each.role === role);
 
+export const hasRole = folder => ROLES.includes(folder.role);
+
 export const pictureOf = folder =>
-  ROLES.includes(folder.role) ? folder.role : folder.accountId === ownAccount() ? 'folder' : 'public';
+  hasRole(folder) ? folder.role : isPublic(folder.accountId) || folder.shareWith ? 'public' : 'folder';
 
 export async function loadFolders(accountId) {
   const own = accountId === ownAccount() ? [['VacationResponse/get', {properties: VACATION}]] : [];
-  const [{list}, away] = await call(accountId, ['Mailbox/get', {ids: null}], ...own);
+  const [{list}, away] = await call(accountId, ['Mailbox/get', {ids: null}], ...own).catch(failure => {
+    if (failure instanceof Refusal && failure.problem.type === 'serverUnavailable') {
+      unavailable.add(accountId);
+      folderEvents.dispatchEvent(new Event('change'));
+    }
+    throw failure;
+  });
+  unavailable.delete(accountId);
   Object.assign(vacation, away?.list[0]);
   const ids = new Set(list.map(folder => folder.id));
   const rank = folder => ROLES.includes(folder.role) ? ROLES.indexOf(folder.role) : ROLES.length;
@@ -43,6 +68,18 @@ export async function loadFolders(accountId) {
   byAccount.set(accountId, below(null));
   folderEvents.dispatchEvent(new Event('change'));
 }
+
+/** Whether emails can be taken out of a folder; without one, out of any folder of the account. */
+export const mayRemoveFrom = (accountId, folder) =>
+  (folder ? [folder] : foldersOf(accountId)).some(each => each.myRights.mayRemoveItems);
+
+/** Whether emails can be moved from a folder to the one with a role in the same account. */
+export const mayFileAs = (role, accountId, folder) => accountId === ownAccount()
+  || mayRemoveFrom(accountId, folder) && Boolean(folderByRole(role, accountId)?.myRights.mayAddItems);
+
+/** Whether emails that go from a folder to a target leave their originals behind. */
+export const onlyCopies = (accountId, folder, target) =>
+  !mayRemoveFrom(accountId, folder) || accountId !== target.accountId && [accountId, target.accountId].some(isPublic);
 
 /** The reader's folder with this role. It is made when first needed. */
 export async function needFolder(role) {

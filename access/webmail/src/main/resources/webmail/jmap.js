@@ -5,11 +5,14 @@ import {knows, t} from './words.js';
 export const CORE = 'urn:ietf:params:jmap:core';
 export const MAIL = 'urn:ietf:params:jmap:mail';
 
+export const SHARING = 'urn:ietf:params:jmap:mail:share';
+
 const CAPABILITIES = {
   EmailSubmission: 'urn:ietf:params:jmap:submission',
   Identity: 'urn:ietf:params:jmap:submission',
   VacationResponse: 'urn:ietf:params:jmap:vacationresponse',
   Quota: 'urn:ietf:params:jmap:quota',
+  Principal: 'urn:ietf:params:jmap:principals',
 };
 const PASSING = [502, 503, 504];
 const ANSWER_MILLIS_MAX = 45_000;
@@ -20,6 +23,9 @@ const REPEAT_MILLIS_MAX = 5 * 60_000;
 
 /** @type {Record<string, any>} The session resource (RFC 8620, 2), once connect() has returned. */
 export const session = {};
+
+/** Fires 'change' when accounts may have been shared or taken back. */
+export const sessionEvents = new EventTarget();
 
 export const ownAccount = () => session.primaryAccounts[MAIL];
 
@@ -42,8 +48,15 @@ export async function connect() {
   preloaded?.forEach(answer => preloads.set(JSON.stringify(answer.methodCalls), answer));
   // Nothing of one person may stay on the screen, or be sent, in the name of another.
   if (session.username && fresh.username !== session.username) await startAgain();
+  const changed = session.state && session.state !== fresh.state;
   Object.assign(session, fresh);
+  if (changed) sessionEvents.dispatchEvent(new Event('change'));
 }
+
+let reconnecting;
+
+/** Fetches the session again, once for all who ask meanwhile. */
+export const reconnect = () => reconnecting ??= connect().finally(() => reconnecting = null);
 
 const tabs = new BroadcastChannel('posthouse.mail.signed-out');
 tabs.addEventListener('message', startAgain);
@@ -120,19 +133,22 @@ async function attempt(url, options) {
 export const resultOf = (index, name, path) => ({resultOf: `${index}`, name, path});
 
 /**
- * Makes calls in one request, and returns their results. Each is [method, arguments, {optional}].
- * An optional call that fails gives null. Any other failure, also of a single record, is thrown.
+ * Makes calls in one request, and returns their results. Each is [method, arguments, {optional, partial}].
+ * An optional call that fails gives null. Any other failure is thrown, also of a single record unless `partial` is set.
  */
 export async function call(accountId, ...calls) {
   const needed = calls.map(([name]) => CAPABILITIES[name.split('/')[0]] ?? MAIL);
+  if (SHARING in session.capabilities) needed.push(SHARING);
   const methodCalls = calls.map(([name, given], i) => [name, {accountId, ...given}, `${i}`]);
   const answer = preloads.get(JSON.stringify(methodCalls)) ?? await request(served(session.apiUrl), {
     reads: !calls.some(([name]) => /\/(set|copy|import)$/.test(name)),
     body: {using: [...new Set([CORE, MAIL, ...needed])], methodCalls},
   });
+  if (answer.sessionState && answer.sessionState !== session.state) await reconnect();
   return calls.map(([, , options], i) => {
     const [name, result] = answer.methodResponses.find(response => response[2] === `${i}`);
     if (name === 'error' && options?.optional) return null;
+    if (name !== 'error' && options?.partial) return result;
     const changed = Object.values({...result.notUpdated, ...result.notDestroyed});
     const problem = name === 'error' ? result : Object.values({...result.notCreated, ...result.notCopied})[0]
       ?? changed.find(each => each.type !== 'notFound');

@@ -1,6 +1,6 @@
 // The list of conversations, and the buttons that act on them.
 import {avatar, blank, commandButton, fill, h, icon, nameOf} from './dom.js';
-import {folderById, pictureOf, vacation} from './folders.js';
+import {accountName, folderById, mayFileAs, pictureOf, unavailable, vacation} from './folders.js';
 import {ownAccount, session} from './jmap.js';
 import {link, route} from './route.js';
 import {searchForm} from './search.js';
@@ -8,6 +8,9 @@ import {changed, emailsHere, emailsOf, scope, selected, showMore, shownRows, sni
 import {day, longDate, number, shortDate, t} from './words.js';
 
 const ENTITIES = {amp: '&', lt: '<', gt: '>', quot: '"', apos: '\''};
+
+/** With none of these, the folder's menu would be empty. */
+const MENU_RIGHTS = ['maySetSeen', 'mayShare', 'mayRename'];
 
 const head = h('div.list-head');
 const away = h('div.away');
@@ -85,7 +88,7 @@ function row({threadId, emailId}) {
     h('a', {
       href: link({...route(), thread: threadId}),
       'aria-current': view.open === threadId && 'true',
-      'data-command': role === 'drafts' && 'editDraft',
+      'data-command': role === 'drafts' && view.accountId === ownAccount() && 'editDraft',
       'data-key': threadId,
     },
     h('span.line', unread && h('span.unseen', t('unread')), h('bdi.names', names),
@@ -96,20 +99,26 @@ function row({threadId, emailId}) {
       all.some(each => each.hasAttachment) && [icon('attach'), h('span.unseen', t('withAttachment'))]),
     h('span.line', place && h('bdi.tag', place.label),
       h('bdi.preview', marked(fromMatch(snippet?.preview)) ?? email.preview))),
-    commandButton('flag', 'flag', t('flag'), {'aria-pressed': `${flagged}`, 'data-key': `flag/${threadId}`}));
+    commandButton('flag', 'flag', t('flag'), {
+      'aria-pressed': `${flagged}`,
+      'data-key': `flag/${threadId}`,
+      disabled: scope()?.myRights.maySetKeywords === false,
+    }));
 }
 
 /** What can be done with these conversations, as far as the folder's rights go. */
 export function actionButtons(threadIds) {
-  const own = view.accountId === ownAccount();
+  const may = target => mayFileAs(target, view.accountId, scope());
   const role = scope()?.role;
   const unread = threadIds.flatMap(emailsHere).some(email => !email.keywords.$seen);
   return [
-    own && role !== 'archive' && commandButton('archive', 'archive', t('archive')),
-    (own || scope()?.myRights.mayRemoveItems) && commandButton('remove', 'trash', t('delete')),
-    own && (role === 'junk' ? commandButton('junk', 'inbox', t('notJunk')) : commandButton('junk', 'junk', t('junk'))),
+    role !== 'archive' && may('archive') && commandButton('archive', 'archive', t('archive')),
+    (may('trash') || scope()?.myRights.mayRemoveItems) && commandButton('remove', 'trash', t('delete')),
+    role === 'junk' ? may('inbox') && commandButton('junk', 'inbox', t('notJunk'))
+      : may('junk') && commandButton('junk', 'junk', t('junk')),
     commandButton('move', 'move', t('move')),
-    unread ? commandButton('read', 'read', t('markRead')) : commandButton('unread', 'unread', t('markUnread')),
+    scope()?.myRights.maySetSeen !== false
+      && (unread ? commandButton('read', 'read', t('markRead')) : commandButton('unread', 'unread', t('markUnread'))),
     scope()?.myRights.maySetKeywords !== false && commandButton('flag', 'flag', t('flag'),
       {'aria-pressed': `${threadIds.flatMap(emailsOf).some(email => email.keywords.$flagged)}`}),
   ];
@@ -127,10 +136,12 @@ function drawHead(shown) {
       'data-command': 'selectAll',
       'data-key': 'all',
     })),
-    h('h1', h('bdi', selected.size ? t('selected', {count: selected.size}) : title)),
+    h('h1', h('bdi', selected.size ? t('selected', {count: selected.size}) : title),
+      !selected.size && view.accountId !== ownAccount() && h('bdi.whose', accountName(view.accountId))),
     selected.size ? actionButtons([...selected]) : folder ? [
       folder.unreadEmails && h('span.muted', t('unreadCount', {count: folder.unreadEmails})),
-      commandButton('folderMenu', 'more', t('folderMenu')),
+      (folder.accountId === ownAccount() || MENU_RIGHTS.some(right => folder.myRights[right]))
+        && commandButton('folderMenu', 'more', t('folderMenu')),
     ] : commandButton('endSearch', 'close', t('endSearch')));
   const all = head.querySelector('input');
   all.checked = selected.size > 0;
@@ -141,6 +152,7 @@ function drawHead(shown) {
 function awayNotice() {
   const [from, to] = [vacation.fromDate, vacation.toDate].map(Date.parse);
   if (!vacation.isEnabled || to <= Date.now() || view.folder?.role !== 'inbox') return null;
+  if (view.accountId !== ownAccount()) return null;
   const text = from > Date.now() ? t('vacation.begins', {date: day(from)})
     : to ? t('vacation.until', {date: day(to - 1)}) : t('vacation.isOn');
   return h('p.notice', icon('away'), h('span', text),
@@ -153,8 +165,9 @@ export function drawList() {
   fill(away, awayNotice());
   fill(rows, shown.map(row));
   rows.setAttribute('aria-busy', !view.rows);
-  fill(end, view.rows && (view.more ? more : !shown.length
-    && (view.folder ? blank(pictureOf(view.folder), t('emptyFolder')) : blank('search', t('nothingFound')))));
+  fill(end, !view.rows && unavailable.has(view.accountId) && blank('junk', t('error.serverUnavailable')),
+    view.rows && (view.more ? more : !shown.length
+      && (view.folder ? blank(pictureOf(view.folder), t('emptyFolder')) : blank('search', t('nothingFound')))));
   if (drawnFilter !== JSON.stringify(view.filter)) scroller.scrollTop = 0;
   drawnFilter = JSON.stringify(view.filter);
 }

@@ -1,9 +1,9 @@
 // Starts the page and follows the route. What this file imports is all that loads before the list shows.
 import {blank, h, preference, toast} from './dom.js';
-import {accounts, folderById, folderByRole, folderEvents, foldersOf, loadFolders} from './folders.js';
-import {Refusal, connect, ownAccount, preloads} from './jmap.js';
+import {folderById, folderByRole, folderEvents, foldersOf, loadFolders} from './folders.js';
+import {Refusal, connect, ownAccount, preloads, session} from './jmap.js';
 import {drawList, list} from './list.js';
-import {route} from './route.js';
+import {link, route} from './route.js';
 import {drawSearch, filterOf, searching} from './search.js';
 import {drawSidebar, sidebar} from './sidebar.js';
 import {show, threadEvents, view} from './threads.js';
@@ -36,11 +36,17 @@ async function follow() {
 
 async function start() {
   await connect();
-  const loads = accounts().map(loadFolders);
-  await Promise.all(route().account ? loads : [loads[0]]);
+  // Other accounts come later, unless one is asked for: their servers may be down.
+  const {account} = route();
+  await Promise.all([loadFolders(ownAccount()),
+    session.accounts[account] && loadFolders(account).catch(failure => toast(failure.message, {failed: true}))]);
   threadEvents.addEventListener('change', drawList);
   folderEvents.addEventListener('change', () => {
-    if (view.folder && !foldersOf(view.accountId).some(folder => folder.id === view.folder.id)) return follow();
+    const folders = foldersOf(view.accountId);
+    if (view.accountId && !(view.folder ? folders.some(folder => folder.id === view.folder.id) : folders.length)) {
+      if (view.accountId !== ownAccount()) history.replaceState(null, '', link({page: route().page}));
+      return follow();
+    }
     drawFolders();
     drawList();
   });

@@ -1,26 +1,46 @@
 // Hears of changes by event source (RFC 8620, 7.3).
-import {accounts, loadFolders} from './folders.js';
-import {Refusal, served, session} from './jmap.js';
+import {accounts, loadFolders, unavailable} from './folders.js';
+import {Refusal, ownAccount, reconnect, served, session, sessionEvents} from './jmap.js';
 import {reload, view} from './threads.js';
 
 const PING_SECONDS = 30;
 const PAUSE_MILLIS = 2000;
-const outdated = new Set();
-let refreshing = false;
+const RETRY_MILLIS = 5000;
 
-/** One refresh at a time, however quickly changes come. */
+// A server that does not answer must not take all of the browser's six connections.
+const BACKGROUND_MAX = 2;
+
+const outdated = new Set();
+const running = new Set();
+const waiting = [];
+let inBackground = 0;
+
+/** One refresh of each account at a time, however quickly changes come. */
 export async function refresh(accountIds) {
-  accountIds.filter(id => accounts().includes(id)).forEach(id => outdated.add(id));
-  if (refreshing) return;
-  refreshing = true;
-  try {
-    while (outdated.size) {
-      const due = [...outdated];
-      outdated.clear();
-      await Promise.all([...due.map(loadFolders), due.includes(view.accountId) && reload()]);
+  if (accountIds.some(id => !session.accounts[id])) await reconnect();
+  await Promise.all(accountIds.filter(id => accounts().includes(id)).map(async id => {
+    outdated.add(id);
+    if (running.has(id)) return;
+    running.add(id);
+    try {
+      while (outdated.delete(id)) {
+        if (id === view.accountId) await Promise.all([loadFolders(id), reload()]);
+        else await (id === ownAccount() ? loadFolders(id) : loadInTurn(id));
+      }
+    } finally {
+      running.delete(id);
     }
+  }));
+}
+
+async function loadInTurn(accountId) {
+  while (inBackground >= BACKGROUND_MAX) await new Promise(resolve => waiting.push(resolve));
+  inBackground++;
+  try {
+    await loadFolders(accountId);
   } finally {
-    refreshing = false;
+    inBackground--;
+    waiting.shift()?.();
   }
 }
 
@@ -64,6 +84,9 @@ export function startPush() {
   const tabs = new BroadcastChannel(name);
   tabs.addEventListener('message', event => refreshQuietly(event.data));
   document.addEventListener('visibilitychange', () => document.hidden || refreshQuietly(accounts()));
+  sessionEvents.addEventListener('change', () => refreshQuietly(accounts()));
+  setInterval(() => refreshQuietly([...unavailable].filter(id => session.accounts[id])), RETRY_MILLIS);
+  refreshQuietly(accounts().slice(1));
   navigator.locks.request(name, async () => {
     for (;;) {
       await listen(accountIds => {

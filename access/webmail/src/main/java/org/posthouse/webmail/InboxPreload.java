@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.UUID;
 import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.Principals;
 import org.posthouse.jmap.Writing;
+import org.shredzone.acme4j.toolbox.JSON;
 
 /// Makes the requests with which the page begins, while the browser still fetches the page's script. The page takes an
 /// answer only for the very same calls (`jmap.js`), so one that asks differently is slower but not wrong.
@@ -56,7 +58,11 @@ final class InboxPreload {
 
     private static ObjectNode exchange(MailVisit visit, String calls) throws IOException {
         ObjectNode request = JSON.createObjectNode().set("methodCalls", JSON.readTree(calls));
-        request.putArray("using").add(Jmap.CORE).add(Jmap.MAIL).add(Writing.VACATION);
+        request.putArray("using")
+                .add(Jmap.CORE)
+                .add(Jmap.MAIL)
+                .add(Writing.VACATION)
+                .add(Principals.MAIL_SHARE);
         ObjectNode response =
                 visit.jmap().request(visit.caller(), UUID.randomUUID().toString(), MailVisit.bytes(request));
         return request.retain("methodCalls").set("methodResponses", response.get("methodResponses"));

@@ -23,6 +23,7 @@ import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapLimits;
+import org.posthouse.jmap.Principals;
 import org.posthouse.jmap.Writing;
 import org.posthouse.testkit.Wait;
 
@@ -54,7 +55,8 @@ class JmapHttpTest {
                 .isTrue();
         assertThat(preloaded.findValuesAsText("subject")).containsExactly("first");
         for (JsonNode each : preloaded) {
-            String using = "'using':['%s','%s','%s']".formatted(Jmap.CORE, Jmap.MAIL, Writing.VACATION);
+            String using = "'using':['%s','%s','%s','%s']"
+                    .formatted(Jmap.CORE, Jmap.MAIL, Writing.VACATION, Principals.MAIL_SHARE);
             assertThat(json(client.api("{" + using + ",'methodCalls':" + each.get("methodCalls") + "}"))
                             .get("methodResponses"))
                     .isEqualTo(each.get("methodResponses"));
