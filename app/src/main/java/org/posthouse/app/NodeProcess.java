@@ -248,7 +248,7 @@ public final class NodeProcess {
         Pop3Type pop3 = new Pop3Type(setup.name(), mail, this::image);
         NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress.dialer(), scanners);
         List<SessionType> protocols = protocols(mail, pop3, feeds);
-        WebType web = new WebType(setup, mail, new WebSending(mail, ways(mail), this::image), this::quota, this::image);
+        WebType web = web(mail);
         LinkServices services = services(directory, mail, protocols, transport);
         services.register(DkimKeys.KIND, LinkServices::nodesAndOperators, keys);
         incoming.register(services);
@@ -275,6 +275,13 @@ public final class NodeProcess {
         keys.learnFrom(() -> started.links().standing());
         Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
         return started;
+    }
+
+    private WebType web(MailServices mail) {
+        WebType web = new WebType(
+                setup, mail, new WebSending(mail, ways(mail), this::image), this::quota, this::image, stores);
+        web.serveOtherServers();
+        return web;
     }
 
     private void startScanning(LinkServices services, MailServices mail) {

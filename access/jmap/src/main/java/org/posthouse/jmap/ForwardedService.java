@@ -17,11 +17,13 @@ final class ForwardedService {
 
     private ForwardedService() {}
 
-    /// @throws StoreException if the message is to be sent again, to whoever has the host's mail by then
+    /// @throws StoreException if the message is to be sent again, to the next owner
     static byte[] serve(Jmap jmap, MailStore store, byte[] bytes) throws IOException {
         PeerMessage message = PeerMessage.JSON.readValue(bytes, PeerMessage.class);
-        if (jmap.cluster().locate(message.host()) != JmapCluster.Location.HERE) {
-            throw new StoreException(Kind.NOT_OPEN, message.host() + " is not on this virtual server");
+        boolean forUser = !message.host().isEmpty();
+        if (forUser && jmap.cluster().locate(message.host()) != JmapCluster.Location.HERE) {
+            // The sender repeats its request, and by then has heard of the move.
+            return PeerMessage.JSON.writeValueAsBytes(refusal(Kind.UNKNOWN, "the account has moved"));
         }
         var caller = new JmapCaller(
                 message.user(), store.of(message.user()), InetAddress.ofLiteral(message.client()), message.byCookie());
@@ -33,19 +35,19 @@ final class ForwardedService {
         try {
             answer = run(new JmapAccounts(jmap, caller, guest), message.task());
         } catch (MethodException e) {
-            answer = refusal(Kind.OVERLOADED, e);
+            answer = refusal(Kind.OVERLOADED, e.getMessage());
         } catch (StoreException e) {
             if (e.kind() == Kind.NOT_OPEN) {
                 throw e;
             }
-            answer = refusal(e.kind(), e);
+            answer = refusal(e.kind(), e.getMessage());
         }
         caller.store().confirm(epoch);
         return PeerMessage.JSON.writeValueAsBytes(answer);
     }
 
-    private static ObjectNode refusal(Kind kind, RuntimeException cause) {
-        return Jmap.object().put("refused", kind.name()).put("description", cause.getMessage());
+    private static ObjectNode refusal(Kind kind, String description) {
+        return Jmap.object().put("refused", kind.name()).put("description", description);
     }
 
     private static ObjectNode run(JmapAccounts accounts, PeerMessage.Task task) throws IOException {
@@ -55,6 +57,8 @@ final class ForwardedService {
             case PeerMessage.ReadStates(String id) ->
                 PeerMessage.JSON.valueToTree(
                         accounts.local(id).map(accounts.jmap()::states).orElse(Map.of()));
+            case PeerMessage.ReadFolders read ->
+                PeerMessage.JSON.valueToTree(MailboxFacts.serve(accounts, read.listed()));
             case PeerMessage.Subscribe(String name, boolean subscribed) -> {
                 accounts.subscribe(name, subscribed);
                 yield Jmap.object();

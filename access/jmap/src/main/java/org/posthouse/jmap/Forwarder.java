@@ -1,13 +1,16 @@
 package org.posthouse.jmap;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.Patience;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +18,8 @@ import org.slf4j.LoggerFactory;
 /// `OVERLOADED`, which fails only that call. A write throws `UNKNOWN`, so that the request is repeated.
 record Forwarder(JmapAccounts accounts) {
     private static final Logger LOG = LoggerFactory.getLogger(Forwarder.class);
+
+    private static final String UNAVAILABLE = "this account is temporarily unavailable";
 
     JsonNode invoke(String host, PeerMessage.Invoke call) {
         return send(host, call, JmapMethod.writes(call.method()));
@@ -33,25 +38,43 @@ record Forwarder(JmapAccounts accounts) {
                         Map.Entry::getKey, each -> each.getValue().textValue()));
     }
 
+    /// @param server as in the ids of a view
+    /// @param listed by the server's own ids, as is the answer
+    Map<Long, MailboxFacts> folders(long server, Map<Long, Rights> listed) {
+        long anyFolder = server + listed.keySet().iterator().next();
+        JsonNode answer = send("", new PeerMessage.ReadFolders(listed), false, bytes -> accounts.cluster()
+                .sendToHolder(anyFolder, bytes));
+        return PeerMessage.JSON.convertValue(answer, new TypeReference<>() {});
+    }
+
     /// On the caller's own virtual server.
     void subscribe(String name, boolean subscribed) {
         JsonNode _ = send(accounts.caller().user(), new PeerMessage.Subscribe(name, subscribed), true);
     }
 
+    private interface Transport {
+        byte[] send(byte[] message) throws IOException;
+    }
+
     private JsonNode send(String host, PeerMessage.Task task, boolean writes) {
+        return send(host, task, writes, bytes -> accounts.cluster().send(host, bytes));
+    }
+
+    private JsonNode send(String host, PeerMessage.Task task, boolean writes, Transport transport) {
         JmapCaller caller = accounts.caller();
         String client = caller.client().getHostAddress().replaceAll("%.*", "");
         var message = new PeerMessage(host, caller.user(), client, caller.byCookie(), subscriptions(host), task);
         JsonNode answer;
         try {
-            answer = PeerMessage.JSON.readTree(
-                    accounts.cluster().send(host, PeerMessage.JSON.writeValueAsBytes(message)));
+            answer = PeerMessage.JSON.readTree(transport.send(PeerMessage.JSON.writeValueAsBytes(message)));
         } catch (IOException e) {
             LOG.debug("Cannot reach the account of {}: {}", host, e.toString());
             throw new StoreException(
-                    writes ? StoreException.Kind.UNKNOWN : StoreException.Kind.OVERLOADED,
-                    "this account is temporarily unavailable",
-                    e);
+                    writes ? StoreException.Kind.UNKNOWN : StoreException.Kind.OVERLOADED, UNAVAILABLE, e);
+        } catch (StoreException e) {
+            throw writes && Patience.unreachable(e)
+                    ? new StoreException(StoreException.Kind.UNKNOWN, UNAVAILABLE, e)
+                    : e;
         }
         if (answer.has("refused")) {
             throw new StoreException(
@@ -62,7 +85,7 @@ record Forwarder(JmapAccounts accounts) {
     }
 
     private Set<String> subscriptions(String host) {
-        if (accounts.isGuest()) {
+        if (accounts.isGuest() || host.isEmpty()) {
             return Set.of();
         }
         String prefix = accounts.prefix(host);

@@ -81,6 +81,11 @@ public final class Identities {
                 : records.find(id).filter(identity -> identity.get("mayDelete").booleanValue());
     }
 
+    /// Whether its address is somebody else's.
+    public boolean isDelegated(ObjectNode identity) {
+        return profile.delegated().containsKey(identity.path("email").asText());
+    }
+
     /// Until the user changes it. A renamed user's own identity keeps its signature and other settings.
     private ObjectNode initial(String id, String address) {
         List<String> former = address.equals(user) ? profile.formerly().reversed() : List.of();

@@ -147,8 +147,7 @@ public final class JmapAccounts {
         if (mailbox.isPublic()) {
             return new PublicFolders(view()).rights(mailbox, user);
         }
-        boolean all = mailbox.user().equals(Mailbox.SHARED) && cluster().administersShared(user);
-        return all ? Rights.ALL : mailbox.acl().of(user, mailbox.user());
+        return cluster().rights(user, mailbox);
     }
 
     /// The user's, by their names in IMAP.

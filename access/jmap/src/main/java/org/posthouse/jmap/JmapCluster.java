@@ -3,7 +3,9 @@ package org.posthouse.jmap;
 import java.io.IOException;
 import java.util.Optional;
 import org.posthouse.directory.Addresses;
+import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 
 /// What one virtual server's JMAP needs from the rest of the cluster to share mailboxes.
 public interface JmapCluster {
@@ -29,8 +31,13 @@ public interface JmapCluster {
 
     /// Hands a message to [Jmap#serve] on the owner of a user's virtual server, and repeats it across a failover.
     ///
-    /// @throws IOException if no owner answers; the message may have arrived all the same
+    /// @throws IOException or a [StoreException] of [Patience] if nobody answers; the message may have arrived
     default byte[] send(String user, byte[] message) throws IOException {
+        throw new IOException("there is no other virtual server");
+    }
+
+    /// The same for the virtual server that has a mailbox of the [#view].
+    default byte[] sendToHolder(long mailboxId, byte[] message) throws IOException {
         throw new IOException("there is no other virtual server");
     }
 
@@ -39,7 +46,12 @@ public interface JmapCluster {
         return Addresses.canonical(address);
     }
 
-    /// Whether a user has all rights to the mailboxes under `Shared/`.
+    /// What a user may do with a mailbox that is not a public folder.
+    default Rights rights(String user, Mailbox mailbox) {
+        return mailbox.acl().of(user, mailbox.user());
+    }
+
+    /// Whether a user may create mailboxes at the top of `Shared/`.
     default boolean administersShared(String user) {
         return false;
     }

@@ -86,7 +86,9 @@ public final class MailAccount {
     }
 
     public boolean mayCreateTopLevel() {
-        return personal() || (owner.equals(Mailbox.SHARED) && accounts.cluster().administersShared(user()));
+        return personal()
+                || store.teams(user()).contains(owner)
+                || (owner.equals(Mailbox.SHARED) && accounts.cluster().administersShared(user()));
     }
 
     /// Whether the user has no right to change anything. Does not read the account.

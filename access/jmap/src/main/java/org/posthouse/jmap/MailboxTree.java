@@ -20,7 +20,6 @@ import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
-import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.StoreException;
 
 /// The mailboxes of an account that a user may see, as they were read from the store. Immutable.
@@ -36,26 +35,19 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
     static MailboxTree read(MailAccount account) {
         MailStore store = account.store();
         String owner = account.owner();
-        String user = account.user();
-        boolean own = account.personal();
         String prefix = account.accounts().prefix(owner);
         Set<String> subscribed = account.accounts().subscriptions();
         long generation = store.enter().generation();
         List<Mailbox> listed = store.mailboxes(owner);
+        Map<Long, MailboxFacts> visible = MailboxFacts.read(account, listed);
         Map<String, JmapMailbox> byName = new HashMap<>();
         Set<Long> numbers = new HashSet<>();
         Set<String> roles = new HashSet<>();
         for (Mailbox mailbox :
                 listed.stream().sorted(Comparator.comparingLong(Mailbox::id)).toList()) {
-            Rights granted = account.accounts().rights(mailbox);
-            if (!granted.has(Rights.LOOKUP)) {
-                continue;
-            }
-            try {
-                MailboxStatus status = store.status(mailbox.id());
-                List<Annotation> notes = store.metadata().annotations(mailbox.id(), user);
-                List<Annotation> owners = own ? notes : store.metadata().annotations(mailbox.id(), owner);
-                long number = noted(owners, Annotation.FIRST_ID).orElse(mailbox.id());
+            MailboxFacts facts = visible.get(mailbox.id());
+            if (facts != null) {
+                long number = noted(facts.ownersNotes(), Annotation.FIRST_ID).orElse(mailbox.id());
                 if (!numbers.add(number)) { // the older mailbox keeps it
                     number = numbers.add(mailbox.id()) ? mailbox.id() : mailbox.id() + DISPLACED;
                 }
@@ -65,17 +57,13 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
                         new JmapMailbox(
                                 number,
                                 mailbox,
-                                status,
-                                granted,
+                                facts.status(),
+                                facts.rights(),
                                 Optional.empty(),
                                 mailbox.name().equals(MailboxNames.INBOX) ? "Inbox" : mailbox.name(),
                                 roles.add(role) ? role : "", // RFC 8621 section 2: no two with the same
-                                noted(notes, SORT_ORDER).orElse(0L),
+                                noted(facts.notes(), SORT_ORDER).orElse(0L),
                                 subscribed.contains(prefix + mailbox.name())));
-            } catch (StoreException e) {
-                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
-                    throw e;
-                }
             }
         }
         Map<String, JmapMailbox> byId = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ public final class NumberedActions {
     }
 
     /// Whether an earlier attempt may have done some of the work.
-    boolean resumed() {
+    public boolean resumed() {
         return resumed;
     }
 

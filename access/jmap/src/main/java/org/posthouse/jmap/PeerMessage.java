@@ -3,22 +3,25 @@ package org.posthouse.jmap;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.posthouse.mail.Rights;
 
 /// A message from one virtual server's JMAP to another's, as JSON. [Forwarder] sends it, [ForwardedService] answers.
 ///
-/// @param host the user whose virtual server it is for
+/// @param host the user whose virtual server it is for; `""` for [ReadFolders]
 /// @param user the caller, whom the sender has authenticated
 /// @param subscriptions the caller's to the host's mailboxes
 record PeerMessage(
         String host, String user, String client, boolean byCookie, Set<String> subscriptions, PeerMessage.Task task) {
     static final ObjectMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .build();
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
@@ -26,6 +29,7 @@ record PeerMessage(
         @JsonSubTypes.Type(Invoke.class),
         @JsonSubTypes.Type(ReadBlob.class),
         @JsonSubTypes.Type(ReadStates.class),
+        @JsonSubTypes.Type(ReadFolders.class),
         @JsonSubTypes.Type(Subscribe.class)
     })
     sealed interface Task {}
@@ -49,6 +53,9 @@ record PeerMessage(
 
     /// Answer: the states by type, or nothing if there is no such account.
     record ReadStates(String accountId) implements Task {}
+
+    /// Answer: [MailboxFacts] by id.
+    record ReadFolders(Map<Long, Rights> listed) implements Task {}
 
     record Subscribe(String name, boolean subscribed) implements Task {}
 }

@@ -14,6 +14,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.Patience;
 
 /// One user's states, for push (RFC 8620 section 7.1); used by one thread. It needs no index. Every reader is woken
 /// by a change in any public folder, so it then asks the store about that folder alone.
@@ -55,7 +56,7 @@ public final class StateWatch implements MailStore.Watch {
         };
         try {
             watches.add(caller.store().watches().user(caller.user(), own));
-            watches.add(caller.store().watches().user(Mailbox.PUBLIC, changed));
+            watches.add(jmap.cluster().view(caller).watches().user(Mailbox.PUBLIC, changed));
             watches.add(jmap.journal().watch(caller.user(), own));
         } catch (StoreException e) {
             close();
@@ -78,7 +79,13 @@ public final class StateWatch implements MailStore.Watch {
             subscriptions = now;
         }
         Map<String, Map<String, String>> all = new LinkedHashMap<>(Map.of(ownId, ownStates));
-        jmap.account(caller, Ids.PUBLIC_ACCOUNT).ifPresent(account -> all.put(account.id(), publicStates(account)));
+        jmap.account(caller, Ids.PUBLIC_ACCOUNT).ifPresent(account -> {
+            Optional<Map<String, String>> read = Patience.briefly(() -> publicStates(account));
+            if (read.isEmpty()) { // the watch fires when the other virtual server is back
+                folders.clear();
+            }
+            read.ifPresent(states -> all.put(account.id(), states));
+        });
         all.putAll(shared.states());
         store.confirm(epoch);
         return all;

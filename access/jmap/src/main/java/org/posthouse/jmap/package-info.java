@@ -10,6 +10,7 @@
 ///   be followed is answered with `cannotCalculateChanges`, never with a guess.
 /// - The first page of a mailbox costs what it shows, and `changes` what changed, also on a new owner.
 /// - A request that is repeated with its id changes and sends nothing twice, whichever owner was lost when.
+/// - An account shows nothing of a mailbox that is not shared with its reader ([JmapAccounts]).
 /// - No answer leaves before the store has confirmed that this node owns the virtual server.
 ///
 /// **To read first**: [Jmap] (the entry and the list of methods), [Request] and [Call] (the engine), [MailAccount]

@@ -3,7 +3,7 @@ package org.posthouse.sharing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -91,9 +91,9 @@ final class CatalogFollower {
     }
 
     private void wake(Collection<CatalogEntry> entries) {
-        Set<Object> keys = new HashSet<>();
+        Set<Object> keys = new LinkedHashSet<>(); // mailboxes first, as in a store
+        entries.forEach(entry -> keys.add(server.tag() | entry.mailbox().id()));
         for (CatalogEntry entry : entries) {
-            keys.add(server.tag() | entry.mailbox().id());
             keys.add(entry.mailbox().user());
             keys.addAll(entry.mailbox().acl().entries().keySet());
         }

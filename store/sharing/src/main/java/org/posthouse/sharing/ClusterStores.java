@@ -132,6 +132,11 @@ public final class ClusterStores implements AutoCloseable {
                         mailbox, mailbox.id(), mailbox.name(), mailbox.acl().forOutsiders());
     }
 
+    /// As [ServerMap#administered].
+    public List<String> administered(String user) {
+        return servers.administered(user);
+    }
+
     /// Waits, a second at most, until all nodes list what an owned server shares now.
     public void publish(String server) {
         service.publish(server);

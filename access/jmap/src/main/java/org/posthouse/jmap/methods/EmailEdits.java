@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.Email;
 import org.posthouse.jmap.Jmap;
@@ -30,6 +31,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.views.MailboxView;
+import org.posthouse.sharing.MessageTransfer;
 
 /// Updates and destroys the emails of one `Email/set`. An email is a message in each of its mailboxes; all messages of
 /// a mailbox to which the same happens take one log entry.
@@ -39,6 +41,7 @@ final class EmailEdits {
 
     private final Call call;
     private final MailAccount account;
+    private final PlannedMailboxes mailboxes = new PlannedMailboxes();
     private final Map<Edit, Map<Long, String>> edits = new LinkedHashMap<>();
 
     /// In the order in which they are done: no message goes before its copy is there.
@@ -61,7 +64,12 @@ final class EmailEdits {
     record Batch(Edit edit, Map<Long, String> emails) {}
 
     /// @param updated ids of emails, also of those that stay as they are
-    record Plan(long millis, List<Batch> batches, List<String> updated, List<String> destroyed) {}
+    record Plan(
+            long millis,
+            List<Batch> batches,
+            List<String> updated,
+            List<String> destroyed,
+            PlannedMailboxes mailboxes) {}
 
     EmailEdits(Call call, MailAccount account) {
         this.call = call;
@@ -99,7 +107,7 @@ final class EmailEdits {
                 .map(each -> new Batch(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparing(batch -> batch.edit().kind()))
                 .toList();
-        return new Plan(now.toEpochMilli(), batches, updated, destroyed);
+        return new Plan(now.toEpochMilli(), batches, updated, destroyed, mailboxes);
     }
 
     private void destroy(Email email) {
@@ -140,10 +148,19 @@ final class EmailEdits {
             if (in.containsKey(copy.mailbox().id()) && entered.isEmpty()) {
                 add(Kind.DROP, email, copy, Flags.NONE);
             } else if (in.containsKey(copy.mailbox().id())) {
-                add(Kind.MOVE, email, copy, entered.removeFirst());
+                move(email, copy, entered.removeFirst());
             }
         }
         entered.forEach(mailbox -> add(Kind.COPY, email, email.copies().getFirst(), mailbox));
+    }
+
+    private void move(Email email, Email.Copy copy, JmapMailbox to) {
+        if (MessageTransfer.isNeeded(copy.mailbox().mailbox().id(), to.mailbox().id())) {
+            add(Kind.COPY, email, copy, to);
+            add(Kind.DROP, email, copy, Flags.NONE);
+        } else {
+            add(Kind.MOVE, email, copy, to);
+        }
     }
 
     /// Keywords have no case, and mailboxes may be named by their creation.
@@ -161,20 +178,12 @@ final class EmailEdits {
 
     private void add(Kind kind, Email email, Email.Copy copy, Flags flags) {
         if (!flags.equals(Flags.NONE) || (kind != Kind.FLAG && kind != Kind.UNFLAG)) {
-            add(new Edit(kind, copy.mailbox().mailbox().id(), flags, 0, Rights.NONE), email, copy);
+            add(new Edit(kind, mailboxes.add(copy.mailbox()), flags, 0, Rights.NONE), email, copy);
         }
     }
 
     private void add(Kind kind, Email email, Email.Copy copy, JmapMailbox to) {
-        add(
-                new Edit(
-                        kind,
-                        copy.mailbox().mailbox().id(),
-                        Flags.NONE,
-                        to.mailbox().id(),
-                        to.rights()),
-                email,
-                copy);
+        add(new Edit(kind, mailboxes.add(copy.mailbox()), Flags.NONE, mailboxes.add(to), to.rights()), email, copy);
     }
 
     private void add(Edit edit, Email email, Email.Copy copy) {
@@ -184,12 +193,13 @@ final class EmailEdits {
     /// Once a step of an email is refused, its later ones are left out.
     void carryOut(Plan plan, NumberedActions steps, SetAnswer answer) throws IOException {
         Map<String, SetError> failed = new HashMap<>();
+        LongUnaryOperator inStore = PlannedMailboxes.resolver(plan.mailboxes(), account, steps);
         for (Batch batch : plan.batches()) {
             Map<Long, String> emails = new HashMap<>(batch.emails());
             emails.values().removeIf(failed::containsKey);
             UidSet uids = UidSet.of(emails.keySet().stream().sorted().toList());
             try {
-                if (steps.execute(account.store(), () -> action(batch.edit(), uids, plan.millis()))
+                if (steps.execute(account.store(), () -> action(batch.edit(), inStore, uids, plan.millis()))
                         instanceof Action.Copied copied) {
                     copied.from().forEach(emails::remove);
                     emails.values().forEach(id -> failed.put(id, SetError.notFound()));
@@ -215,13 +225,14 @@ final class EmailEdits {
         }
     }
 
-    private Action<?> action(Edit edit, UidSet uids, long millis) {
-        long from = edit.mailboxId();
+    private Action<?> action(Edit edit, LongUnaryOperator inStore, UidSet uids, long millis) throws IOException {
+        long from = inStore.applyAsLong(edit.mailboxId());
+        long to = inStore.applyAsLong(edit.to());
         return switch (edit.kind()) {
             case FLAG -> new Action.StoreFlags(from, uids, Action.Change.ADD, edit.flags(), OptionalLong.empty());
             case UNFLAG -> new Action.StoreFlags(from, uids, Action.Change.REMOVE, edit.flags(), OptionalLong.empty());
-            case COPY -> new Action.Copy(from, uids, edit.to(), edit.rights());
-            case MOVE -> new Action.Move(from, uids, edit.to(), edit.rights());
+            case COPY -> MessageCopy.action(account.store(), from, uids, to, edit.rights());
+            case MOVE -> new Action.Move(from, uids, to, edit.rights());
             case DROP -> new Action.Remove(from, uids, false);
             case DESTROY -> new Action.Remove(from, uids, true);
             case DESTROY_DRAFT -> new Action.Remove(from, uids, !superseded(from, uids, millis));

@@ -2,6 +2,8 @@ package org.posthouse.jmap.methods;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.Identities;
@@ -13,6 +15,12 @@ import org.posthouse.jmap.Writing;
 /// `Identity/get` (RFC 8621 section 6.1).
 public record IdentityGet(Sending sending) implements JmapMethod {
 
+    /// Not in RFC 8621. Webmail must not take a colleague's address for the reader's own.
+    private static final String DELEGATED = "isDelegated";
+
+    private static final List<String> ON_REQUEST =
+            Stream.concat(Identities.PROPERTIES.stream(), Stream.of(DELEGATED)).toList();
+
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
         MailAccount account = Writing.personal(call, arguments.only("accountId", "ids", "properties"));
@@ -22,7 +30,8 @@ public record IdentityGet(Sending sending) implements JmapMethod {
                 account,
                 identities.state(),
                 StandardGet.ids(call, arguments, identities::ids),
-                StandardGet.properties(arguments, Identities.PROPERTIES),
-                identities::find);
+                StandardGet.properties(
+                        arguments, arguments.texts("properties").isPresent() ? ON_REQUEST : Identities.PROPERTIES),
+                id -> identities.find(id).map(found -> found.deepCopy().put(DELEGATED, identities.isDelegated(found))));
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.Jmap;
@@ -24,12 +25,14 @@ import org.posthouse.jmap.mime.Measure;
 import org.posthouse.jmap.mime.MessageSurvey;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.NewPart;
+import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.sharing.MessageTransfer;
 
 /// Creates the emails of one `Email/set`, `Email/import` or `Email/copy`. Each message is written twice: into nothing,
 /// to decide about it, and then into the store. All for the same mailboxes come in one log entry.
@@ -58,7 +61,7 @@ public final class NewEmails {
     }
 
     /// @param millis when it was made
-    record Plan(long millis, List<Batch> batches) {}
+    record Plan(long millis, List<Batch> batches, PlannedMailboxes mailboxes) {}
 
     record Batch(List<Target> targets, List<Planned> emails) {}
 
@@ -81,6 +84,7 @@ public final class NewEmails {
         Map<List<Target>, List<Planned>> batches = new LinkedHashMap<>();
         Map<String, String> ids = new HashMap<>(); // with the digests of their messages
         WriteBudget budget = new WriteBudget();
+        PlannedMailboxes named = new PlannedMailboxes();
         for (Map.Entry<String, ObjectNode> each : create.entrySet()) {
             try {
                 budget.requireSome();
@@ -94,8 +98,7 @@ public final class NewEmails {
                 placement.admit(mailboxes, List.of(), email.size());
                 ids.put(email.id(), message.digest());
                 List<Target> targets = mailboxes.stream()
-                        .map(mailbox ->
-                                new Target(mailbox.id(), mailbox.mailbox().id()))
+                        .map(mailbox -> new Target(mailbox.id(), named.add(mailbox)))
                         .toList();
                 batches.computeIfAbsent(targets, _ -> new ArrayList<>()).add(email);
             } catch (SetError e) {
@@ -106,7 +109,8 @@ public final class NewEmails {
                 now.toEpochMilli(),
                 batches.entrySet().stream()
                         .map(each -> new Batch(each.getKey(), each.getValue()))
-                        .toList());
+                        .toList(),
+                named);
     }
 
     /// The same bytes with the same date are one email ([Ids]): a date that the server chooses gives way.
@@ -142,10 +146,12 @@ public final class NewEmails {
     }
 
     void carryOut(Plan plan, NumberedActions steps, SetAnswer answer) throws IOException {
+        LongUnaryOperator inStore = PlannedMailboxes.resolver(plan.mailboxes(), account, steps);
         for (Batch batch : plan.batches()) {
+            long first = inStore.applyAsLong(batch.targets().getFirst().mailboxId());
             Action.Appended appended;
             try {
-                appended = append(batch, Instant.ofEpochMilli(plan.millis()), steps);
+                appended = append(batch, first, Instant.ofEpochMilli(plan.millis()), steps);
             } catch (SetError e) {
                 batch.emails().forEach(email -> answer.notCreated(email.creationId(), e));
                 steps.skip(batch.targets().size() - 1);
@@ -154,9 +160,10 @@ public final class NewEmails {
             ObjectNode reached = Jmap.object().put(batch.targets().getFirst().id(), true);
             for (Target target : batch.targets().subList(1, batch.targets().size())) {
                 try {
-                    Action.Copied _ = steps.execute(
+                    long to = inStore.applyAsLong(target.mailboxId());
+                    Object _ = steps.execute(
                             account.store(),
-                            () -> new Action.Copy(appended.mailboxId(), appended.uids(), target.mailboxId()));
+                            () -> MessageCopy.action(account.store(), first, appended.uids(), to, Rights.ALL));
                     reached.put(target.id(), true);
                 } catch (StoreException e) {
                     SetError _ = SetError.of(e); // they are created all the same, and the answer says where
@@ -164,7 +171,7 @@ public final class NewEmails {
             }
             long[] uids = appended.uids().stream().toArray();
             for (int at = 0; at < uids.length; at++) {
-                ObjectNode created = created(batch.emails().get(at), appended.mailboxId(), uids[at]);
+                ObjectNode created = created(batch.emails().get(at), first, uids[at]);
                 answer.created(
                         batch.emails().get(at).creationId(),
                         reached.size() < batch.targets().size() ? created.set("mailboxIds", reached) : created);
@@ -172,15 +179,17 @@ public final class NewEmails {
         }
     }
 
-    private Action.Appended append(Batch batch, Instant now, NumberedActions steps) throws IOException {
+    private Action.Appended append(Batch batch, long mailboxId, Instant now, NumberedActions steps) throws IOException {
         MailStore store = account.store();
         try {
             return steps.execute(store, () -> {
+                Mailbox mailbox = store.mailbox(mailboxId)
+                        .orElseThrow(() -> SetError.invalid("mailboxIds", "the mailbox has just gone"));
                 List<Action.NewMessage> messages = new ArrayList<>();
                 long bytes = 0;
                 for (Planned email : batch.emails()) {
                     bytes += email.size();
-                    try (MailStore.Upload upload = store.upload()) {
+                    try (MailStore.Upload upload = MessageTransfer.upload(store, mailbox)) {
                         source.message(email.creationId(), new Arguments(create.get(email.creationId())), now)
                                 .copyTo(upload);
                         NewBody body = bytes > INLINE_BYTES_MAX ? upload.finishAhead() : upload.finish();
@@ -188,8 +197,6 @@ public final class NewEmails {
                                 new Action.NewMessage(body, email.flags(), new Action.Stamp(email.receivedAt(), 0)));
                     }
                 }
-                Mailbox mailbox = store.mailbox(batch.targets().getFirst().mailboxId())
-                        .orElseThrow(() -> SetError.invalid("mailboxIds", "the mailbox has just gone"));
                 return new Action.Append(mailbox.user(), mailbox.name(), messages);
             });
         } catch (StoreException e) {

@@ -21,11 +21,14 @@ import org.posthouse.cluster.WebResource;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.SizeLimits;
 import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.services.machine.NodeSetup;
+import org.posthouse.sharing.ClusterStores;
 import org.posthouse.webmail.JmapService;
 import org.posthouse.webmail.JmapService.Served;
+import org.shredzone.acme4j.connector.Resource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +50,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
     private final WebSending sending;
     private final ToLongFunction<String> quotas;
     private final Supplier<ClusterImage> image;
+    private final ClusterStores stores;
     private final Map<String, Served> online = new ConcurrentHashMap<>();
 
     /// @param quotas of users, in bytes
@@ -55,13 +59,15 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
             MailServices mail,
             WebSending sending,
             ToLongFunction<String> quotas,
-            Supplier<ClusterImage> image) {
+            Supplier<ClusterImage> image,
+            ClusterStores stores) {
         super(WebResource.TYPE, "Webmail and JMAP, on the HTTPS port of the front ends.", List.of(OUTSIDE_IMAGES));
         this.setup = setup;
         this.mail = mail;
         this.sending = sending;
         this.quotas = quotas;
         this.image = image;
+        this.stores = stores;
     }
 
     /// A virtual server of a new cluster, with web access. The name `web` is left to operators, whose scripts use it.
@@ -72,6 +78,11 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
     /// A new one of a running cluster, with web access if another has it.
     public static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
         return WebResource.anywhere(image) ? addedTo(server) : server;
+    }
+
+    /// Has it answer the JMAP of other virtual servers.
+    public void serveOtherServers() {
+        WebCluster.serve(stores, name -> served(name).map(Served::jmap));
     }
 
     @Override
@@ -125,7 +136,12 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
             writing.blobs().sizes(WebType.this::sizes);
             served = new Served(
                     mail.login(context),
-                    new Jmap(quotas, () -> mail.texts(name), writing),
+                    new Jmap(
+                            quotas,
+                            () -> mail.texts(name),
+                            writing,
+                            EmailIndexes.SHARED,
+                            new WebCluster(name, stores, image)),
                     writing.blobs(),
                     () -> context.get(OUTSIDE_IMAGES));
             long seconds = UPKEEP_EVERY.toSeconds();
