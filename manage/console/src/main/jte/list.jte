@@ -1,7 +1,9 @@
 @import java.util.Locale
 @import java.util.Map
+@import org.posthouse.cluster.directory.DirectoryImage
 @import org.posthouse.cluster.directory.MailingList
 @param PageFrame frame
+@param DirectoryImage directory
 @param MailingList list
 @param Paged<String> page
 @template.layout(frame = frame, title = Text.address(list.address()),
@@ -23,4 +25,5 @@
       @endfor
     `)
   `)
+  @template.sendAs(frame = frame, directory = directory, address = list.address())
 `)

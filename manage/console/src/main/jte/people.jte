@@ -11,7 +11,8 @@
     <tr>
       <td>
         <a href="${Text.url("/people/user", "address", user.address())}">${Text.address(user.address())}</a>
-        @if(!user.enabled())@template.state(user.stateText())@endif
+        @if(user.team())@template.state("team")@endif
+        @if(user.team() ? !user.takesMail() : !user.enabled())@template.state(user.stateText())@endif
         @if(user.ldap().isPresent())@template.state("LDAP")@endif
         @if(!user.displayName().isEmpty())<small>${user.displayName()}</small>@endif
       </td>

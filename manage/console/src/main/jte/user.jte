@@ -10,13 +10,14 @@
 @param User user
 @param List<String> aliases
 @param List<String> lists
+@param List<String> teams
 @param UsageLookup.Row usage
 !{var former = user.formerly().stream().filter(frame.caller().get()::sees).toList();}
 !{var who = Map.of("address", user.address());}
 !{var forward = image.directory().forwards().get(user.address());}
 @template.userLayout(frame = frame, user = user, actions = @`
   @if(frame.may(TRACE))<a class="button quiet" href="${Text.url("/trace", "q", user.address())}">Trace mail</a>@endif
-  @template.action(frame = frame, operation = "user sign-out", with = who, submit = "End sessions")
+  @if(!user.team())@template.action(frame = frame, operation = "user sign-out", with = who, submit = "End sessions")@endif
   @if(SecondFactors.has(image, user) && frame.offers("access reset-second-factor"))
     @template.part.form(action = "/access/reset-second-factor", submit = "Reset second factor", look = "quiet",
         confirm = "Remove the second factor of " + user.address() + "?", body = @`
@@ -25,13 +26,13 @@
   @endif
   @if(user.takesMail())
     @template.action(frame = frame, operation = "user disable", with = who, submit = "Disable",
-        confirm = "Disable " + user.address() + "? They can then neither log in nor get mail.")
+        confirm = "Disable " + user.address() + (user.team() ? "? It then gets no mail." : "? They can then neither log in nor get mail."))
   @endif
-  @if(user.enabled() || !user.takesMail())
+  @if(!user.team() && (user.enabled() || !user.takesMail()))
     @template.action(frame = frame, operation = "user disable", with = Map.of("address", user.address(), "accept-mail", "true"),
         submit = "Receive only", confirm = "Let " + user.address() + " get mail, but not log in?")
   @endif
-  @if(!user.enabled())
+  @if(user.team() ? !user.takesMail() : !user.enabled())
     @template.action(frame = frame, operation = "user enable", with = who, submit = "Enable")
   @endif
   @template.action(frame = frame, operation = "user remove", with = who, submit = "Remove", look = "danger", then = "/people/removed",
@@ -39,22 +40,29 @@
 `, body = @`
   <div class="card" id="facts" data-live="facts">
     <dl>
-      <dt>State</dt><dd>@template.part.badge(user.stateText(), user.enabled() ? "good" : "warn")</dd>
+      @if(user.team())
+        <dt>State</dt><dd>@template.part.badge(user.takesMail() ? "team mailbox" : "team mailbox, disabled", user.takesMail() ? "good" : "warn")</dd>
+      @else
+        <dt>State</dt><dd>@template.part.badge(user.stateText(), user.enabled() ? "good" : "warn")</dd>
+      @endif
       <dt>Virtual server</dt><dd>${Text.server(image, user.virtualServer())}</dd>
       <dt>Quota</dt><dd>${user.quotaBytes() == 0 ? "none" : Text.bytes(user.quotaBytes())}</dd>
       <dt>Used</dt><dd>@template.spaceUsed(user, usage) ${usage.messages().map(count -> "in " + Text.count(count, "message")).orElse("")}</dd>
-      <dt>Last login</dt><dd>${usage.login(frame)}</dd>
+      @if(!user.team())<dt>Last login</dt><dd>${usage.login(frame)}</dd>@endif
       <dt>Aliases</dt><dd>${aliases.isEmpty() ? "none" : Text.some(aliases)}</dd>
       <dt>Forward</dt><dd>${forward == null ? "none" : Text.some(forward.targets()) + (forward.keepCopy() ? ", keeping a copy" : "")}</dd>
       <dt>Lists</dt><dd>${lists.isEmpty() ? "none" : Text.some(lists)}</dd>
       @if(!former.isEmpty())<dt>Formerly</dt><dd>${Text.some(former)}</dd>@endif
-      <dt>Second factor</dt><dd>${SecondFactors.has(image, user) ? "on" : "off"}</dd>
-      <dt>App passwords</dt><dd>${AppPassword.of(image.registry(), user).size()}</dd>
-      @if(user.ldap().isPresent())<dt>Password</dt><dd>kept in LDAP</dd>@endif
+      @if(!user.team())
+        <dt>Team mailboxes</dt><dd>${teams.isEmpty() ? "none" : Text.some(teams)}</dd>
+        <dt>Second factor</dt><dd>${SecondFactors.has(image, user) ? "on" : "off"}</dd>
+        <dt>App passwords</dt><dd>${AppPassword.of(image.registry(), user).size()}</dd>
+        @if(user.ldap().isPresent())<dt>Password</dt><dd>kept in LDAP</dd>@endif
+      @endif
     </dl>
   </div>
   <div class="columns">
-    @if(user.ldap().isEmpty() && frame.offers("user password"))
+    @if(!user.team() && user.ldap().isEmpty() && frame.offers("user password"))
       @template.part.card(title = "Reset the password", body = @`
         @template.action(frame = frame, operation = "user password", with = who, submit = "Set the password", body = @`
           @template.part.field(label = "New password", name = "password", type = "password", autocomplete = "new-password",
@@ -62,7 +70,7 @@
         `)
       `)
     @endif
-    @if(frame.offers("user test-password"))
+    @if(!user.team() && frame.offers("user test-password"))
       @template.part.card(title = "Test a password", body = @`
         @template.action(frame = frame, operation = "user test-password", path = "/people/test-password", with = who, submit = "Test", body = @`
           @template.part.field(label = "Password to test", name = "password", type = "password", autocomplete = "new-password",

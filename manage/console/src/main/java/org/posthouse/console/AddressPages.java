@@ -66,7 +66,7 @@ record AddressPages(ClusterView cluster) {
         visit.show(
                 "list",
                 Map.of(
-                        "list",
+                        "directory", cluster.image().directory(), "list",
                         list,
                         "page",
                         Paged.of(visit, list.members().stream().filter(Paged.search(visit)))));

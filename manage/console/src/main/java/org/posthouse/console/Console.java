@@ -30,6 +30,7 @@ public record Console(
         new ClusterPages(cluster).register(routes);
         new ValidationPage(cluster, operations).register(routes);
         new PeoplePages(cluster, new UsageLookup()).register(routes);
+        new TeamPages(cluster).register(routes);
         new ImportPages(operations).register(routes);
         new AddressPages(cluster).register(routes);
         MailPages.register(routes);

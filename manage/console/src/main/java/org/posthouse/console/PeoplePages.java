@@ -1,5 +1,6 @@
 package org.posthouse.console;
 
+import org.posthouse.directory.Delegates;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 
@@ -57,7 +58,7 @@ record PeoplePages(ClusterView cluster, UsageLookup usage) {
     }
 
     /// The user of the field `address`.
-    private static User named(Visit visit, ClusterView cluster) throws IOException {
+    static User named(Visit visit, ClusterView cluster) throws IOException {
         String address = visit.field("address");
         Authorization.requireSees(visit.caller(), address);
         ClusterImage image = cluster.image();
@@ -96,7 +97,8 @@ record PeoplePages(ClusterView cluster, UsageLookup usage) {
                 .filter(visit.caller()::sees)
                 .toList();
         UsageLookup.Row figures = usage.of(visit, List.of(user)).getOrDefault(address, UsageLookup.Row.UNKNOWN);
-        visit.show("user", Map.of("image", image, "user", user, "aliases", aliases, "lists", lists, "usage", figures));
+        List<String> teams = new Delegates().teams(image.directory(), address).stream().filter(visit.caller()::sees).toList();
+        visit.show("user", Map.of("image", image, "user", user, "aliases", aliases, "lists", lists, "teams", teams, "usage", figures));
     }
 
     private void rename(Visit visit) throws IOException {

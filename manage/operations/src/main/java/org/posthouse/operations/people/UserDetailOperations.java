@@ -1,5 +1,6 @@
 package org.posthouse.operations.people;
 
+import org.posthouse.directory.Delegates;
 import static org.posthouse.admin.Operation.Kind.SECRET;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.RESET_PASSWORD;
@@ -51,6 +52,7 @@ public final class UserDetailOperations {
             List<String> aliases,
             List<String> forward,
             List<String> lists,
+            List<String> teamMailboxes,
             List<String> formerAddresses,
             boolean secondFactor,
             int appPasswords) {}
@@ -82,6 +84,7 @@ public final class UserDetailOperations {
                             .filter(list -> list.members().contains(own))
                             .map(MailingList::address)
                             .toList(),
+                    new Delegates().teams(directory, own),
                     user.formerly(),
                     SecondFactors.has(image, user),
                     AppPassword.of(image.registry(), user).size());
@@ -101,6 +104,7 @@ public final class UserDetailOperations {
                     .row("Aliases:", joined(details.aliases))
                     .row("Forward:", joined(details.forward))
                     .row("Lists:", joined(details.lists))
+                    .row("Team mailboxes:", joined(details.teamMailboxes))
                     .row("Former addresses:", joined(details.formerAddresses))
                     .row("Second factor:", details.secondFactor ? "yes" : "no")
                     .row("App passwords:", details.appPasswords);

@@ -27,6 +27,7 @@ record ConsoleChores(RunningSample cluster, Chromium tab, ConsoleTour tour) {
         tab.submit("Add");
         tab.sees(USER);
         tour.inspect("addresses-list", Look.DESK_LIGHT);
+        teamMailbox();
         ConsoleCampaign.deliver(cluster, JOERG, "Minutes");
         ConsoleCampaign.deliver(cluster, JOERG, "Agenda");
         tab.open("/people/user?address=mia@example.org");
@@ -38,6 +39,19 @@ record ConsoleChores(RunningSample cluster, Chromium tab, ConsoleTour tour) {
         submit("/people/user?address=mia@example.org", "End sessions", "Disable", "Enable", "Remove");
         submit("/validation", "Validate now");
         tab.sees("rules kept");
+    }
+
+    private void teamMailbox() throws IOException {
+        add("/people/teams", "Add a team mailbox", "Mailbox address", "help", "Members", JOERG);
+        tab.open("/people/user/access?address=help@example.org");
+        tab.type("New members", "team");
+        tab.submit("Add");
+        tab.sees("list, 2 users");
+        tab.type("New delegates", USER);
+        tab.submit("Grant");
+        tab.sees("may send as help@example.org");
+        tour.inspect("people-team", Look.DESK_LIGHT);
+        submit("/people/user/access?address=help@example.org", "Save", "Revoke", "Remove");
     }
 
     /// Undoes [#fill].
