@@ -12,8 +12,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.SortedMaps;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.directory.Delegation;
+import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.Queued;
@@ -236,5 +240,33 @@ class SubmissionTest extends WritingFixture {
         JsonNode all = ann.call("Identity/get", "{}");
         assertThat(all.findValuesAsText("email")).containsExactly(ann.address(), alias, "ann@brand.example");
         assertThat(all.findValuesAsText("name")).containsExactly("Annie", "Ann Lee", "Ann Lee");
+    }
+
+    @Test
+    void aDelegateHasAnIdentityUntilItIsRevoked() {
+        directory = directory.users(SortedMaps.with(
+                directory.users(), cid, directory.users().get(cid).withDisplayName("Cid")));
+        directory = Delegations.with(
+                directory,
+                cid,
+                new Delegation(List.of(), SendRight.AS, new TreeMap<>(Map.of(ann.address(), SendRight.ON_BEHALF))));
+        JsonNode identities = ann.call("Identity/get", "{}");
+        assertThat(identities.findValuesAsText("email")).containsExactly(ann.address(), alias, cid);
+        assertThat(identities.findValuesAsText("name")).containsExactly("", "", "Cid");
+
+        String email = draft("from: [{email: '%s'}], to: [{email: 'eve@far.example'}]", cid);
+        ann.call(
+                "EmailSubmission/set",
+                "{create: {s: {identityId: %s, emailId: '%s'}}}",
+                identities.at("/list/2/id"),
+                email);
+        assertThat(queued().getFirst().onward())
+                .extracting(Action.Onward::user)
+                .containsExactly("eve@far.example", "sent:" + cid);
+
+        directory = Delegations.with(directory, cid, Delegation.NONE);
+        assertThat(ann.call("Identity/get", "{}").get("state")).isNotEqualTo(identities.get("state"));
+        assertThat(submit(email, "null", "").at("/0/1/notCreated/s/type").asText())
+                .isEqualTo("forbiddenFrom");
     }
 }

@@ -6,11 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
+import org.posthouse.directory.Delegates;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.Attributes;
@@ -33,6 +36,7 @@ final class RecordingReception implements Reception {
             "later@example.org", new RecipientAnswer.Refused(Answer.NO_OWNER));
 
     final List<Received> messages = new CopyOnWriteArrayList<>();
+    final Map<String, SendRight> grants = new ConcurrentHashMap<>();
     final AtomicInteger begun = new AtomicInteger();
     final AtomicInteger closed = new AtomicInteger();
     volatile Answer verdict = new Answer(250, "2.0.0", "delivered");
@@ -93,6 +97,11 @@ final class RecordingReception implements Reception {
         }
         return KNOWN.get(address) instanceof RecipientAnswer.Accepted accepted
                 && accepted.users().contains(user);
+    }
+
+    @Override
+    public Optional<Delegates.Access> delegated(String user, String address) {
+        return Optional.ofNullable(grants.get(address)).map(right -> new Delegates.Access(address, false, right));
     }
 
     @Override

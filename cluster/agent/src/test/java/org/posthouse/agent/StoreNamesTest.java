@@ -15,6 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.SortedMaps;
+import org.posthouse.cluster.directory.Delegation;
+import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -22,6 +25,7 @@ import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.Providers;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
@@ -213,5 +217,29 @@ class StoreNamesTest {
         assertThat(messages("new@example.org")).isEqualTo(1);
         image = with(image, "new@example.org", "new@example.org");
         assertThat(messages("new@example.org")).as("not under the address").isEqualTo(0);
+    }
+
+    @Test
+    void membersHaveRightsToEveryFolderOfTheirTeamUntilTheyLeave() {
+        String info = "info@example.org";
+        image = with(image, info, info + "#7");
+        image = image.users(
+                SortedMaps.with(image.users(), info, image.users().get(info).withTeam(true)));
+        image = Delegations.with(image, info, new Delegation(List.of(ANN), SendRight.AS, new TreeMap<>()));
+        int usual = store.grantedTo(ANN).size();
+        long later = run(new Action.Create(info, "Later", "")).mailboxId();
+        run(new Action.SetAcl(later, ANN, Action.Change.REPLACE, Rights.of("l")));
+
+        assertThat(store.grantedTo(ANN))
+                .hasSize(usual + 1)
+                .allMatch(each -> each.acl().of(ANN, info).equals(Rights.of("lrswipkxte")));
+        assertThat(store.grantedTo(BOB)).isEmpty();
+
+        long version = store.metadata().accessVersion();
+        image = Delegations.with(image, info, Delegation.NONE);
+        assertThat(store.metadata().accessVersion()).isNotEqualTo(version);
+        assertThat(store.grantedTo(ANN))
+                .singleElement()
+                .matches(each -> each.acl().of(ANN, info).equals(Rights.of("l")));
     }
 }

@@ -8,6 +8,7 @@ import static org.posthouse.admin.AccessCluster.EVA;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +20,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.directory.Forward;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.delivery.senders.SenderTable;
 
@@ -126,5 +128,26 @@ class CommandRulesTest {
         assertThat(Stream.of(SenderTable.CLUSTER, "example.net", "example.org").filter(scope -> allowed(DOMAIN)
                         .test(UpdateRegistry.of("", SenderTable.write(scope, "x@example.org", Optional.empty())))))
                 .containsExactly("example.org");
+    }
+
+    @Test
+    void aDomainsAdministratorDelegatesWithinItsDomains() {
+        String info = "info@example.org";
+        Function<String, Command> joins =
+                member -> new AddressingCommand.ChangeTeam(info, List.of(member), List.of(), Optional.empty());
+        assertThat(List.of(
+                        joins.apply(EVA),
+                        joins.apply("ldap:cn=all,mail=x@example.org"),
+                        new AddressingCommand.SetSendRight(EVA, List.of(BOB), SendRight.AS),
+                        new AddressingCommand.SetSendRight(ANN, List.of(BOB), SendRight.ON_BEHALF),
+                        new AddressingCommand.ConvertToTeamMailbox(BOB, List.of(DOMAIN.name()), SendRight.AS)))
+                .noneMatch(allowed(DOMAIN));
+        assertThat(List.of(
+                        joins.apply(ANN),
+                        new AddressingCommand.ChangeTeam(info, List.of(), List.of(EVA), Optional.empty()),
+                        new AddressingCommand.SetSendRight(BOB, List.of(EVA), SendRight.NONE),
+                        new AddressingCommand.SetSendRight(BOB, List.of(ANN), SendRight.AS)))
+                .allMatch(allowed(DOMAIN))
+                .noneMatch(allowed(HELP_DESK));
     }
 }

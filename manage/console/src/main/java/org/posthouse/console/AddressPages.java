@@ -66,7 +66,9 @@ record AddressPages(ClusterView cluster) {
         visit.show(
                 "list",
                 Map.of(
-                        "directory", cluster.image().directory(), "list",
+                        "directory",
+                        cluster.image().directory(),
+                        "list",
                         list,
                         "page",
                         Paged.of(visit, list.members().stream().filter(Paged.search(visit)))));

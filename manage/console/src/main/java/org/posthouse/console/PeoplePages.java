@@ -1,6 +1,5 @@
 package org.posthouse.console;
 
-import org.posthouse.directory.Delegates;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 
@@ -18,6 +17,7 @@ import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.directory.Delegates;
 
 /// Users: the list and each one's page, read from this node's image.
 record PeoplePages(ClusterView cluster, UsageLookup usage) {
@@ -97,8 +97,15 @@ record PeoplePages(ClusterView cluster, UsageLookup usage) {
                 .filter(visit.caller()::sees)
                 .toList();
         UsageLookup.Row figures = usage.of(visit, List.of(user)).getOrDefault(address, UsageLookup.Row.UNKNOWN);
-        List<String> teams = new Delegates().teams(image.directory(), address).stream().filter(visit.caller()::sees).toList();
-        visit.show("user", Map.of("image", image, "user", user, "aliases", aliases, "lists", lists, "teams", teams, "usage", figures));
+        List<String> teams = new Delegates()
+                .teams(image.directory(), address).stream()
+                        .filter(visit.caller()::sees)
+                        .toList();
+        visit.show(
+                "user",
+                Map.of(
+                        "image", image, "user", user, "aliases", aliases, "lists", lists, "teams", teams, "usage",
+                        figures));
     }
 
     private void rename(Visit visit) throws IOException {

@@ -1,15 +1,14 @@
 package org.posthouse.console;
 
-import org.posthouse.cluster.directory.SendRight;
 import static org.posthouse.admin.Permission.VIEW_PEOPLE;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.directory.SendRight;
 
 /// Team mailboxes, and the members and delegates of one mailbox.
 record TeamPages(ClusterView cluster) {

@@ -22,8 +22,10 @@ import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Role;
 import org.posthouse.agent.StatusReport.CatchUpStatus;
 import org.posthouse.agent.StatusReport.DivergenceStatus;
+import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.monitoring.Alert;
 import org.posthouse.monitoring.Monitoring;
 import org.posthouse.monitoring.Series;
@@ -343,5 +345,27 @@ class ConsoleTest {
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void aTeamMailboxOffersMembersAndNoPassword() throws Exception {
+        cluster.submit(new AddressingCommand.AddTeamMailbox(
+                "info@example.org", Optional.empty(), 0, HOSTILE, List.of("ann@example.org"), SendRight.ON_BEHALF));
+        cluster.submit(new AddressingCommand.AddTeamMailbox(
+                "help@example.net", Optional.empty(), 0, "", List.of("ann@example.org"), SendRight.AS));
+        signIn(Role.DOMAIN, "example.org");
+        assertThat(page("/people/teams"))
+                .contains("info@example.org", "mailbox add", ESCAPED)
+                .doesNotContain("example.net", "<img src=x");
+        assertThat(page("/people/user?address=ann@example.org"))
+                .contains("info@example.org")
+                .doesNotContain("example.net");
+        assertThat(page("/people/user?address=info@example.org")).doesNotContain("user password", "user enable");
+        assertThat(page("/people/user/access?address=info@example.org"))
+                .contains("ann@example.org", "mailbox remove-member", "send-as grant");
+        assertThat(get("/people/user/access?address=help@example.net").statusCode())
+                .isEqualTo(403);
+        signIn(Role.HELP_DESK);
+        assertThat(page("/people/user/access?address=info@example.org")).doesNotContain("\"operation\"");
     }
 }

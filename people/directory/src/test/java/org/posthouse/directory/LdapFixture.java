@@ -23,10 +23,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.ProviderCommand;
+import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapSource;
+import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.login.Secret;
 import org.posthouse.testkit.Wait;
 
@@ -158,6 +161,17 @@ abstract class LdapFixture {
                 60,
                 7,
                 "cache secret"));
+    }
+
+    /// Makes a team mailbox for a group, syncs, and returns who has access.
+    Set<String> teamOf(String groupDn) throws IOException {
+        List<String> members = List.of(Delegation.LDAP_GROUP + LdapGroups.dn(groupDn));
+        if (!image().isTeam(at("help"))) {
+            cluster.run(
+                    new AddressingCommand.AddTeamMailbox(at("help"), Optional.empty(), 0, "", members, SendRight.AS));
+        }
+        sync();
+        return Delegates.users(image(), members);
     }
 
     User user(String name) {

@@ -55,4 +55,32 @@ class OpenLdapTest extends LdapFixture {
             assertThat(logsIn("ann", "wrong")).isTrue();
         }
     }
+
+    @Test
+    void groupsWithinGroupsCountAndCirclesEnd() throws Exception {
+        assumeTrue(OpenLdap.missing().isEmpty(), () -> OpenLdap.missing().orElseThrow());
+        String outer = "cn=outer," + BASE;
+        String inner = "cn=inner," + BASE;
+        try (var slapd = new OpenLdap(ANN + "\n" + ANN.replace("ann", "bob") + "\n" + ANN.replace("ann", "cid"));
+                var admin = new LDAPConnection("127.0.0.1", slapd.port(), OpenLdap.ADMIN, OpenLdap.PASSWORD)) {
+            use("ldap://127.0.0.1:" + slapd.port(), BASE, "", "");
+            admin.add(
+                    "dn: " + outer,
+                    "objectClass: groupOfNames",
+                    "cn: outer",
+                    "member: " + dn("ann"),
+                    "member: " + inner,
+                    "member: cn=x,dc=elsewhere");
+            admin.add(
+                    "dn: " + inner,
+                    "objectClass: groupOfUniqueNames",
+                    "cn: inner",
+                    "uniqueMember: " + dn("bob"),
+                    "uniqueMember: " + outer);
+            assertThat(teamOf(outer)).containsExactly(at("ann"), at("bob"));
+
+            admin.delete(inner);
+            assertThat(teamOf(outer)).containsExactly(at("ann"));
+        }
+    }
 }

@@ -144,4 +144,17 @@ class SambaDomainTest extends LdapFixture {
         assertThat(recipients("room")).containsExactly(at("room"));
         assertThat(image().forwards().get(at("far")).targets()).containsExactly("far@cloud.example");
     }
+
+    @Test
+    void groupsWithinGroupsCount() throws Exception {
+        for (String name : List.of("gus", "hal")) {
+            admin.add("dn: " + cn(name), "objectClass: user", "mail: " + at(name), "userAccountControl: 544");
+        }
+        admin.add("dn: " + cn("inner"), "objectClass: group", "member: " + cn("hal"));
+        admin.add("dn: " + cn("outer"), "objectClass: group", "member: " + cn("gus"), "member: " + cn("inner"));
+        assertThat(teamOf(cn("outer"))).containsExactly(at("gus"), at("hal"));
+
+        replace(cn("inner"), "member");
+        assertThat(teamOf(cn("outer"))).containsExactly(at("gus"));
+    }
 }

@@ -38,8 +38,9 @@ public final class PublicFolders {
 
     /// The store as one reader sees it: in public folders, `\Seen` with its counts and changes is the reader's own. It
     /// also refuses what nobody may do from a mail client, but it does not check [#rights].
+    /// The folders of the reader's team mailboxes are subscribed by default.
     public MailStore storeOf(String reader) {
-        return new ReaderStore(store, reader);
+        return new ReaderStore(new MemberStore(store, reader), reader);
     }
 
     // ---- what there is

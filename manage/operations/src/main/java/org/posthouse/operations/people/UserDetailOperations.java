@@ -1,6 +1,5 @@
 package org.posthouse.operations.people;
 
-import org.posthouse.directory.Delegates;
 import static org.posthouse.admin.Operation.Kind.SECRET;
 import static org.posthouse.admin.Permission.MANAGE_PEOPLE;
 import static org.posthouse.admin.Permission.RESET_PASSWORD;
@@ -22,6 +21,7 @@ import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.directory.Addresses;
 import org.posthouse.directory.AppPassword;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.PasswordCheck;
 import org.posthouse.operations.Arg;

@@ -98,7 +98,11 @@ public final class NodeServers implements ServerMap {
 
     @Override
     public List<String> teams(String server) {
-        return List.of();
+        DirectoryImage directory = cluster.image().directory();
+        return directory.delegations().keySet().stream()
+                .filter(address -> directory.isTeam(address)
+                        && directory.users().get(address).virtualServer().equals(server))
+                .toList();
     }
 
     @Override

@@ -1,0 +1,195 @@
+package org.posthouse.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.delivery.AddressBook;
+import org.posthouse.delivery.DeliveryIds;
+import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.SentDuplicates;
+import org.posthouse.directory.Delegates;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.ScramSalt;
+import org.posthouse.mail.Flags;
+import org.posthouse.mail.Headers;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.NewBody;
+import org.posthouse.smtp.SmtpOptions;
+import org.posthouse.smtp.Submitter;
+import org.posthouse.testkit.Wait;
+
+/// Ann, on vs1, is a member of a team mailbox on vs2.
+@Timeout(60)
+class SentCopiesTest extends SieveFixture {
+    private static final String INFO = "info@example.org";
+
+    @BeforeEach
+    void team() {
+        run(new AddressingCommand.AddTeamMailbox(INFO, Optional.of("vs2"), 0, "", List.of(ANN), SendRight.AS));
+    }
+
+    private final class Book implements AddressBook {
+        @Override
+        public RecipientPlace locate(String address) throws IOException {
+            return addresses().locate(address);
+        }
+
+        @Override
+        public Optional<Delegates.Access> delegated(String user, String address) throws IOException {
+            return directory.orElseThrow().delegated(user, address);
+        }
+
+        @Override
+        public Optional<Known> verify(Credentials credentials) {
+            throw new AssertionError("nobody logs in here");
+        }
+
+        @Override
+        public ScramSalt salt(String user) {
+            throw new AssertionError("nobody logs in here");
+        }
+    }
+
+    private static String text(String from, String subject) {
+        return "From: " + from + "\r\nSubject: " + subject + "\r\nMessage-ID: <1@example.org>\r\n\r\ntext\r\n";
+    }
+
+    /// A second call with the same subject is a retry of the first.
+    private void submit(String from, String subject, String... to) throws IOException {
+        Submitter submitter = new Submitter(
+                SmtpOptions.of("mail.example.org", "example.org"),
+                new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
+                new Book(),
+                new Submitter.Intake("vs1", vs1, _ -> 0, rules.apply(null), Optional::empty, _ -> Optional.empty()));
+        var client = new Submitter.Client(ANN, InetAddress.getLoopbackAddress());
+        byte[] bytes = text(from, subject).getBytes(UTF_8);
+        var accepted = (Submitter.Accepted) submitter.check(
+                client,
+                new Submitter.Path(from, Map.of()),
+                Stream.of(to).map(each -> new Submitter.Path(each, Map.of())).toList(),
+                Headers.of(bytes),
+                bytes.length);
+        assertThat(submitter
+                        .send(client, accepted, DeliveryIds.of(subject), now, new ByteArrayInputStream(bytes))
+                        .code())
+                .isEqualTo(250);
+    }
+
+    private List<String> sent() {
+        return texts(vs2, INFO, "Sent");
+    }
+
+    @Test
+    void theCopyWaitsForItsServerAndIsFiledOnceBesideTheTeamsOwnDelivery() throws IOException {
+        reachable = false;
+        submit(INFO, "answer", EVE, INFO);
+        start();
+        Wait.until("the message outside", () -> !sentTo(EVE).isEmpty());
+        submit(INFO, "answer", EVE, INFO);
+        reachable = true;
+        drain();
+
+        assertThat(sent()).singleElement().asString().contains("\nX-Posthouse-Sent-By: " + ANN + "\r\n");
+        assertThat(vs2.view(vs2.mailbox(INFO, "Sent").orElseThrow().id())
+                        .flags(0)
+                        .has(Flags.SEEN))
+                .isTrue();
+        assertThat(inbox(vs2, INFO)).singleElement().asString().doesNotContain(ANN);
+        assertThat(sentTo(EVE)).singleElement().asString().doesNotContain(ANN);
+    }
+
+    @Test
+    void noRuleOrForwardAppliesToAUsersCopy() throws IOException {
+        run(new AddressingCommand.SetSendRight(BOB, List.of(ANN), SendRight.ON_BEHALF));
+        script(BOB, "discard;");
+        forward(BOB, false, HOME);
+        submit(BOB, "answer", EVE);
+        start();
+        drain();
+
+        assertThat(filed(BOB)).containsExactly("Sent");
+        assertThat(server.received).hasSize(1);
+        assertThat(sentTo(EVE).getFirst()).contains("\nSender: <" + ANN + ">");
+    }
+
+    @Test
+    void aListAndARemovedMailboxGetNoCopyAndNobodyABounce() throws IOException {
+        list(MailingList.Posting.ANYONE, BOB);
+        run(new AddressingCommand.SetSendRight(ALL, List.of(ANN), SendRight.AS));
+        submit(ALL, "of the list", EVE);
+        submit(INFO, "of the team", EVE);
+        run(new Command.RemoveUser(INFO));
+        start();
+        drain();
+
+        assertThat(sentTo(EVE)).hasSize(2);
+        assertThat(sent()).isEmpty();
+        assertThat(Stream.of(ANN, BOB, ROOT).flatMap(user -> filed(user).stream()))
+                .isEmpty();
+    }
+
+    @Test
+    void aMemberPostsToAListThatOnlyTheTeamMayWriteTo() throws IOException {
+        run(new AddressingCommand.AddList(
+                new MailingList(ALL, ROOT, MailingList.Posting.OWNER, List.of(INFO), List.of(BOB))));
+        assertThat(redirects.mayPost(ALL, ANN, ANN)).isFalse();
+        assertThat(redirects.mayPost(ALL, INFO, BOB)).isFalse();
+        assertThat(redirects.mayPost(ALL, INFO, "")).isFalse();
+        submit(INFO, "news", ALL);
+        start();
+        drain();
+
+        assertThat(mailOf(BOB)).hasSize(1);
+        assertThat(sent()).hasSize(1);
+    }
+
+    private void save(String subject) {
+        var message = new Action.NewMessage(
+                new NewBody.Inline(text(INFO, subject).getBytes(UTF_8)), Flags.NONE, new Action.Stamp(0, 0));
+        Action.Appended _ = vs2.execute(CommandId.NONE, new Action.Append(INFO, "Sent", List.of(message)), SOON);
+    }
+
+    @Test
+    void whatAClientSavesTooIsThereOnceInEitherOrder() throws IOException {
+        start();
+        try (var duplicates = new SentDuplicates(vs2, InstantSource.system())) {
+            duplicates.configure(Set.of(INFO));
+            submit(INFO, "server first", EVE);
+            submit(INFO, "server only", EVE);
+            drain();
+            duplicates.run();
+            assertThat(sent()).hasSize(2);
+
+            save("server first");
+            save("client first");
+            save("client twice");
+            save("client twice");
+            duplicates.run();
+            submit(INFO, "client first", EVE);
+            drain();
+            duplicates.run();
+        }
+        assertThat(sent())
+                .map(each -> Headers.of(each.getBytes(UTF_8)).first("Subject").strip()
+                        + (each.contains("Sent-By") ? "*" : ""))
+                .containsExactly("server only*", "server first", "client first", "client twice", "client twice");
+    }
+}
