@@ -31,7 +31,7 @@ final class FakeOperations implements Operations {
     public Operation named(String name) {
         Permission needed = name.equals("user password")
                 ? Permission.RESET_PASSWORD
-                : name.startsWith("user") ? Permission.MANAGE_PEOPLE : Permission.MANAGE_CLUSTER;
+                : name.matches("(user|mailbox|send-as).*") ? Permission.MANAGE_PEOPLE : Permission.MANAGE_CLUSTER;
         return new Operation(name, "", needed, true, false, List.of(), MissingNode::getInstance);
     }
 
