@@ -37,7 +37,7 @@ final class DoorTrace {
                         .map(Envelope.Recipient::address)
                         .distinct()
                         .toList(),
-                client(session) + (answer.positive() ? principal(session) : ": " + answer));
+                answer.positive() ? client(session, principal(session)) : client(session, "") + ": " + answer);
         return answer;
     }
 
@@ -45,7 +45,7 @@ final class DoorTrace {
         return session.transaction()
                 .attributes()
                 .get(Attributes.SENT_FOR)
-                .map(", for "::concat)
+                .map(", as a delegate of "::concat)
                 .orElse("");
     }
 
@@ -56,7 +56,7 @@ final class DoorTrace {
                 Trace.Event.REFUSED,
                 sender,
                 recipients,
-                client(session) + ": " + answer);
+                client(session, "") + ": " + answer);
     }
 
     private static String address(String arguments) {
@@ -64,9 +64,10 @@ final class DoorTrace {
         return SmtpPath.sender(path).map(SmtpPath::address).orElse(path);
     }
 
-    private static String client(SmtpSession session) {
+    /// A search of the trace finds the login only at the end.
+    private static String client(SmtpSession session, String remark) {
         return "from " + session.conversation().remote().getAddress().getHostAddress()
-                + (session.conversation().secure() ? " in TLS" : " in clear")
+                + (session.conversation().secure() ? " in TLS" : " in clear") + remark
                 + (session.user() == null ? "" : ", logged in as " + session.user());
     }
 }

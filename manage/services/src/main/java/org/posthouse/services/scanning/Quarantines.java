@@ -17,6 +17,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.Trace;
+import org.posthouse.directory.Delegates;
 import org.posthouse.directory.ReleaseAddress;
 import org.posthouse.folders.Reminders;
 import org.posthouse.jobs.JobRunner;
@@ -119,7 +120,14 @@ public final class Quarantines implements DigestReplies {
             Trace.note(reply, Trace.Event.DELETED, List.of(address), "it is not a user's own reply to a digest");
             return;
         }
-        var request = new QuarantineRequest.UserRelease(user.get(), numbers.get(), reply.deliveryId());
+        // A member answers a team's digest from the team's address.
+        String mailbox = reply.attributes()
+                .get(Attributes.SENT_FOR)
+                .filter(team -> new Delegates()
+                        .teams(cluster.image().directory(), user.get())
+                        .contains(team))
+                .orElse(user.get());
+        var request = new QuarantineRequest.UserRelease(mailbox, numbers.get(), reply.deliveryId());
         try {
             int released = owned(name).isPresent()
                     ? carryOut(name, request, user.get())
