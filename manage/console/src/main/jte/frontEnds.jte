@@ -10,7 +10,7 @@
         otherwise = "No front end is in touch with the cluster.", rows = @`
       @for(var frontEnd : cluster.status().frontEnds())
         <tr>
-          <td class="whole"><strong>${frontEnd.name()}</strong> <small>${frontEnd.address()}</small></td>
+          <td class="whole"><strong>${frontEnd.name()}</strong> <small>${frontEnd.address()}${frontEnd.site().isEmpty() ? "" : ", site " + frontEnd.site()}</small></td>
           <td>
             @template.state(frontEnd.state())
             @if(frontEnd.drained())@template.state(frontEnd.connections() > 0 ? "draining" : "drained")@endif

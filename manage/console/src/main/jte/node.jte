@@ -28,6 +28,7 @@
       <dt>State</dt><dd>@template.nodeState(it) <small>since ${frame.time(it.since())}${it.state() == NodeState.UP ? "" : ": " + it.reason()}</small></dd>
       <dt>Virtual servers</dt><dd>@template.nodeRoles(cluster, it.name())</dd>
       @if(it.state() == NodeState.UP)<dt>If it stops now</dt><dd>${Forecast.loss(cluster, it.name()).text()}</dd>@endif
+      @if(!it.site().isEmpty())<dt>Site</dt><dd><a href="/sites">${it.site()}</a>${it.farCopy() ? ", a far copy" : ""}</dd>@endif
       <dt>Disk</dt><dd>@template.disk(it)</dd>
       @if(it.certificateEnds() > 0)<dt>Certificate</dt><dd>valid until ${frame.time(it.certificateEnds())}</dd>@endif
     </dl>

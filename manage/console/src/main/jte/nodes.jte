@@ -6,7 +6,7 @@
     @template.part.table(columns = "Name|State|Virtual servers|Vote|Disk", rows = @`
       @for(var node : cluster.status().nodes())
         <tr>
-          <td><a href="/nodes/${node.name()}">${node.name()}</a> <small>${node.address()}</small></td>
+          <td><a href="/nodes/${node.name()}">${node.name()}</a> <small>${node.address()}${node.site().isEmpty() ? "" : ", site " + node.site()}</small></td>
           <td>@template.nodeState(node)</td>
           <td>@template.nodeRoles(cluster, node.name())</td>
           <td>${node.name().equals(cluster.status().cluster().coordinator()) ? "coordinator" : node.votes() ? "yes" : "no"}</td>

@@ -76,7 +76,8 @@ final class CopyTransfer implements LinkService {
         HostedServer server = hosted.get();
         StorageGroup replica = server.group().orElseThrow(() -> new IOException("the replica is not open yet"));
         List<ReplicaCopy.Peer> others = server.others().stream()
-                .filter(node -> !node.equals(leader) && !Witness.is(image.get(), node))
+                .filter(node ->
+                        !node.equals(leader) && Witness.hosts(image.get()).contains(node))
                 .<ReplicaCopy.Peer>map(node -> new Source(node, server))
                 .toList();
         try {

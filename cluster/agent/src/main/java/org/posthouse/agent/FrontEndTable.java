@@ -199,7 +199,8 @@ final class FrontEndTable implements LinkService {
                 number(heard, "certificate-ends").orElse(0L),
                 now - heard.at,
                 Boolean.parseBoolean(heard.fields.getOrDefault("shut", "false")),
-                sending ? heard.helo() : "");
+                sending ? heard.helo() : "",
+                wanted.site(name));
     }
 
     private static Optional<Long> number(Heard heard, String field) {

@@ -90,6 +90,7 @@ public final class NodeAgent implements AutoCloseable {
     private final RouteAnnouncer routes;
     private final Duties duties;
     private final StatusGatherer status;
+    private final FarCopyLag farCopies;
     private final NodeTests tests;
     private final ScheduledValidation validation;
     private final ScheduledExecutorService timer;
@@ -126,7 +127,9 @@ public final class NodeAgent implements AutoCloseable {
         declaration = new TypeDeclaration(settings.node(), types, cluster);
         DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));
         duties = new Duties(this::followImage, this::view, worker);
-        status = new StatusGatherer(settings.node(), cluster, servers, heartbeats, links, frontEnds, authority());
+        farCopies = new FarCopyLag(folder.resolve("agent"), settings.node());
+        status = new StatusGatherer(
+                settings.node(), cluster, servers, heartbeats, links, frontEnds, authority(), farCopies);
         tests = new NodeTests(settings, cluster, links, authority(), routes);
         validation = new ScheduledValidation(settings.node(), cluster, links, tests);
         timer = Executors.newSingleThreadScheduledExecutor(
@@ -244,6 +247,8 @@ public final class NodeAgent implements AutoCloseable {
                         hosted.cover(image(), heartbeats.peers());
                     });
                     removed.tick(image());
+                    farCopies.observe(image(), heartbeats.facts(), System.currentTimeMillis());
+                    farCopies.save(System.currentTimeMillis());
                 },
                 HOUSEKEEPING_SECONDS,
                 HOUSEKEEPING_SECONDS,

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
+import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Change;
@@ -36,6 +37,7 @@ public final class NodeRecovery {
     private static final String ASIDE = ".before-recovery";
 
     private final String node;
+    private final Path folder;
     private final Recovery recovery;
     private final ClusterImage image;
     private final SortedMap<String, Held> held = new TreeMap<>();
@@ -52,6 +54,7 @@ public final class NodeRecovery {
 
     private NodeRecovery(Path folder, UUID cluster, String node) throws IOException {
         this.node = node;
+        this.folder = folder;
         this.recovery = new Recovery(folder.resolve("raft"), cluster);
         this.image = readCluster();
     }
@@ -140,10 +143,24 @@ public final class NodeRecovery {
             }
             boolean votes = found.members().stream()
                     .anyMatch(member -> member.id().equals(found.self()) && member.role() == Member.Role.VOTER);
-            held.put(server, new Held(found, last[0], newer[0], !votes));
+            boolean farCopy = image.replicas(server)
+                    .flatMap(set -> set.of(node, found.self().incarnation()))
+                    .filter(replica -> replica.role() == Replica.Role.LISTENER)
+                    .isPresent();
+            held.put(server, new Held(found, last[0], newer[0], !votes && !farCopy));
         } catch (IOException | IllegalArgumentException e) {
             damaged.put(server, e.getMessage());
         }
+    }
+
+    /// When the far copy of a virtual server here last held all that its owner had committed, in milliseconds since
+    /// 1970; 0 if that is not known.
+    public long completeAt(String server) {
+        return FarCopyLag.completeAt(
+                folder.resolve("agent"),
+                server,
+                node,
+                held.get(server).replica().self().incarnation());
     }
 
     /// Virtual servers that would be left without any replica.

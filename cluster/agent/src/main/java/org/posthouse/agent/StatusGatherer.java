@@ -30,6 +30,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.cluster.coordinator.Survival;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.link.Link;
@@ -62,6 +63,7 @@ final class StatusGatherer {
     private final Links links;
     private final FrontEndTable frontEnds;
     private final OwnershipAuthority authority;
+    private final FarCopyLag farCopies;
 
     /// What a node says of itself.
     ///
@@ -102,7 +104,8 @@ final class StatusGatherer {
             Heartbeats heartbeats,
             Links links,
             FrontEndTable frontEnds,
-            OwnershipAuthority authority) {
+            OwnershipAuthority authority,
+            FarCopyLag farCopies) {
         this.self = self;
         this.cluster = cluster;
         this.servers = servers;
@@ -110,6 +113,7 @@ final class StatusGatherer {
         this.links = links;
         this.frontEnds = frontEnds;
         this.authority = authority;
+        this.farCopies = farCopies;
     }
 
     /// This node's own part.
@@ -193,7 +197,20 @@ final class StatusGatherer {
                 frontEnds.addresses(image.frontEnds()),
                 image.directory().providers().problems(),
                 engines(image),
+                sites(image, facts, servers),
                 history.subList(Math.max(0, history.size() - EVENTS_SHOWN), history.size()));
+    }
+
+    private List<SiteStatus> sites(ClusterImage image, Facts facts, List<StatusReport.ServerStatus> servers) {
+        long now = System.currentTimeMillis();
+        farCopies.observe(cluster.image(), heartbeats.facts(), now);
+        List<String> up = frontEnds(image).stream()
+                .filter(one -> one.state().equals("up") && !one.drained())
+                .map(StatusReport.FrontEndStatus::name)
+                .toList();
+        return SiteSurvival.of(image, facts, up).stream()
+                .map(site -> SiteStatus.of(site, servers, (group, copy) -> farCopies.millis(group, copy, now)))
+                .toList();
     }
 
     private static List<StatusReport.EngineStatus> engines(ClusterImage image) {
@@ -269,7 +286,9 @@ final class StatusGatherer {
                 node.since(),
                 answer.flatMap(Local::certificateEnds).orElse(0L),
                 diskStatus(facts, node),
-                late && node.up());
+                late && node.up(),
+                node.site(),
+                node.farCopy());
     }
 
     private static Optional<StatusReport.DiskStatus> diskStatus(Facts facts, Node node) {
@@ -396,6 +415,10 @@ final class StatusGatherer {
     private static String role(ClusterImage image, Replica replica, Optional<Facts.Membership> membership) {
         if (replica.lost() || membership.map(Facts.Membership::failed).orElse(false)) {
             return "failed";
+        }
+        if (replica.role() == Replica.Role.LISTENER
+                && image.nodes().get(replica.node()).farCopy()) {
+            return "far-copy";
         }
         return membership.map(Facts.Membership::leading).orElse(false)
                 ? "leader"

@@ -34,6 +34,7 @@ public record StatusReport(
         List<AddressStatus> publicAddresses,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Providers.Problem> providerProblems,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineStatus> engines,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiteStatus> sites,
         List<HistoryEntry> events) {
 
     /// A node of an earlier release tells nothing of front ends.
@@ -42,6 +43,7 @@ public record StatusReport(
         publicAddresses = publicAddresses == null ? List.of() : publicAddresses;
         providerProblems = providerProblems == null ? List.of() : providerProblems;
         engines = engines == null ? List.of() : engines;
+        sites = sites == null ? List.of() : sites;
     }
 
     /// A content scanner.
@@ -80,9 +82,11 @@ public record StatusReport(
             long certificateEnds,
             long silentMillis,
             boolean shut,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String helo) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String helo,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String site) {
         public FrontEndStatus {
             helo = helo == null ? "" : helo;
+            site = site == null ? "" : site;
         }
     }
 
@@ -134,7 +138,13 @@ public record StatusReport(
             long since,
             long certificateEnds,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskStatus> disk,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean busy) {}
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean busy,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String site,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean farCopy) {
+        public NodeStatus {
+            site = site == null ? "" : site;
+        }
+    }
 
     /// @param trouble `full`, `read-only`, `failing`, `slow`; `""` if nothing is wrong
     /// @param since milliseconds since 1970 when that was noticed; 0 for nothing
@@ -171,8 +181,8 @@ public record StatusReport(
     /// @param wanted whether it shall be online when its virtual server is
     public record ResourceStatus(String name, String type, boolean wanted, ResourceState state) {}
 
-    /// @param role `leader`, `voter`, `witness`, `listener`, `adding`, `removing`, or `failed` if it is out of
-    ///     service
+    /// @param role `leader`, `voter`, `witness`, `far-copy`, `listener`, `adding`, `removing`, or `failed` if it is
+    ///     out of service
     /// @param appliedIndex -1 while its node does not answer
     /// @param lag entries behind what the leader has committed; -1 if not known
     /// @param digest of its state at `digestIndex`, the newest index at which all that answer have one; `""`

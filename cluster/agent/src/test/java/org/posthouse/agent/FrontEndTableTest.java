@@ -122,6 +122,7 @@ class FrontEndTableTest {
                                 1_800_000_000_000L,
                                 5,
                                 true,
+                                "",
                                 ""),
                         new StatusReport.FrontEndStatus(
                                 "f2",
@@ -138,6 +139,7 @@ class FrontEndTableTest {
                                 0,
                                 0,
                                 false,
+                                "",
                                 ""));
     }
 

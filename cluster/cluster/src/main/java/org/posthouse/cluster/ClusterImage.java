@@ -470,7 +470,7 @@ public record ClusterImage(
         return copy(next -> next.clusterGroup = changed);
     }
 
-    private ClusterImage node(Node changed) {
+    public ClusterImage node(Node changed) {
         SortedMap<String, Node> with = SortedMaps.with(nodes, changed.name(), changed);
         return copy(next -> next.nodes = with);
     }

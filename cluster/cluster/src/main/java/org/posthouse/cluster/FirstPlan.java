@@ -118,7 +118,9 @@ public record FirstPlan(
                             List.of(),
                             node.witness(),
                             Optional.empty(),
-                            Optional.empty()));
+                            Optional.empty(),
+                            "",
+                            false));
             Replica.Role role = seats.size() < voters ? Replica.Role.VOTER : Replica.Role.LISTENER;
             seats.add(new Replica(node.name(), 1, role));
         }

@@ -2,6 +2,7 @@ package org.posthouse.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,11 +23,13 @@ import org.posthouse.cluster.coordinator.Coordinator;
 ///     is set, 0 for none at all
 /// @param addresses the public addresses, by address
 /// @param rebalances when these may be evened out unasked; empty for never
+/// @param sites by name, of those that have one
 public record FrontEnds(
         SortedMap<String, Long> drained,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Integer> weights,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, PublicAddress> addresses,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Failback> rebalances) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Failback> rebalances,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, String> sites) {
     /// As it is in an image of an earlier feature level.
     public static final FrontEnds NONE = new FrontEnds(Collections.emptySortedMap());
 
@@ -58,16 +61,36 @@ public record FrontEnds(
         weights = weights == null ? Collections.emptySortedMap() : weights;
         addresses = addresses == null ? Collections.emptySortedMap() : addresses;
         rebalances = rebalances == null ? Optional.empty() : rebalances;
+        sites = sites == null ? Collections.emptySortedMap() : sites;
     }
 
     /// With nothing said but which are drained.
     public FrontEnds(SortedMap<String, Long> drained) {
-        this(drained, Collections.emptySortedMap(), Collections.emptySortedMap(), Optional.empty());
+        this(
+                drained,
+                Collections.emptySortedMap(),
+                Collections.emptySortedMap(),
+                Optional.empty(),
+                Collections.emptySortedMap());
     }
 
     /// How many of the public addresses one is to hold, compared with others.
     public int weight(String frontEnd) {
         return weights.getOrDefault(frontEnd, 1);
+    }
+
+    /// The site of one; `""` for none.
+    public String site(String frontEnd) {
+        return sites.getOrDefault(frontEnd, "");
+    }
+
+    /// With these in a site; `""` for none.
+    public FrontEnds inSite(List<String> names, String site) {
+        SortedMap<String, String> changed = sites;
+        for (String name : names) {
+            changed = site.isEmpty() ? SortedMaps.without(changed, name) : SortedMaps.with(changed, name, site);
+        }
+        return new FrontEnds(drained, weights, addresses, rebalances, changed);
     }
 
     /// When public addresses may be evened out unasked.
@@ -182,7 +205,8 @@ public record FrontEnds(
                                 ? SortedMaps.without(weights, e.frontEnd())
                                 : SortedMaps.with(weights, e.frontEnd(), e.weight()),
                         addresses,
-                        rebalances);
+                        rebalances,
+                        sites);
         };
     }
 
@@ -201,7 +225,8 @@ public record FrontEnds(
                         drained,
                         weights,
                         addresses,
-                        e.rebalance().equals(Failback.NEVER) ? Optional.empty() : Optional.of(e.rebalance()));
+                        e.rebalance().equals(Failback.NEVER) ? Optional.empty() : Optional.of(e.rebalance()),
+                        sites);
         };
     }
 
@@ -211,10 +236,10 @@ public record FrontEnds(
     }
 
     private FrontEnds drained(SortedMap<String, Long> changed) {
-        return new FrontEnds(changed, weights, addresses, rebalances);
+        return new FrontEnds(changed, weights, addresses, rebalances, sites);
     }
 
     private FrontEnds addresses(SortedMap<String, PublicAddress> changed) {
-        return new FrontEnds(drained, weights, changed, rebalances);
+        return new FrontEnds(drained, weights, changed, rebalances, sites);
     }
 }

@@ -27,6 +27,8 @@ import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.RestoreEvent;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.ScanEvent;
+import org.posthouse.cluster.change.SetSite;
+import org.posthouse.cluster.change.SiteSet;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.coordinator.Facts;
@@ -162,7 +164,7 @@ public final class GroupNames {
             case Command.CreateCluster _ -> command;
             // Where nodes give these, they name no virtual server.
             case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
-            case PublicAddressCommand _, UserImportCommand _, UpdateRegistry _ -> command;
+            case PublicAddressCommand _, SetSite _, UserImportCommand _, UpdateRegistry _ -> command;
             case ScanCommand.AddScanRule _, ScanCommand.RemoveScanRule _, ScanCommand.ReportEngine _ -> command;
             // An LDAP entry names its virtual server as operators do.
             case ProviderCommand.SetLdap _, ProviderCommand.SetOidc _, ProviderCommand.SyncLdapUsers _ -> command;
@@ -259,7 +261,7 @@ public final class GroupNames {
             case Event.AliasPut _, Event.AliasRemoved _, Event.DomainSet _ -> event;
             case Event.ClusterPropertySet _, Event.Validated _ -> event;
             case Event.OfFrontEnd _, AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _ -> event;
-            case MailPropertySet _, PublicAddressEvent _, RegistryUpdated _ -> event;
+            case MailPropertySet _, SiteSet _, PublicAddressEvent _, RegistryUpdated _ -> event;
             // An engine is known by a number; its name is only for the history.
             case ScanEvent.ScanRulesSet _, ScanEvent.EngineReported _ -> event;
             // A backup has storage groups' names.

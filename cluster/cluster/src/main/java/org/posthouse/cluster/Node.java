@@ -23,6 +23,8 @@ import java.util.Optional;
 /// @param witness whether it only votes and keeps a log, and hosts nothing: see [Witness]
 /// @param disk what is wrong with its disk
 /// @param tries to make a replica there that failed, until one succeeds
+/// @param site where its machine is; `""` if not set. See [SiteSpread]
+/// @param farCopy whether its site only keeps a copy: it is given no vote and nothing to own
 public record Node(
         String name,
         int incarnation,
@@ -40,7 +42,9 @@ public record Node(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Remains> remains,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskTrouble> disk,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Tries> tries) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Tries> tries,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String site,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean farCopy) {
 
     /// What a node held of a virtual server when that was deleted. Until it has said that it takes part no more, or is
     /// evicted, no other virtual server gets the name.
@@ -51,6 +55,7 @@ public record Node(
         remains = remains == null ? List.of() : remains; // the same
         disk = disk == null ? Optional.empty() : disk; // of feature level 7
         tries = tries == null ? Optional.empty() : tries; // the same
+        site = site == null ? "" : site;
     }
 
     /// Whether its heartbeats arrive.
@@ -76,9 +81,14 @@ public record Node(
         return state != NodeState.JOINING && duty != NodeDuty.EVICTING;
     }
 
+    /// Whether it stays, and is one of those among which votes are shared out.
+    public boolean counts() {
+        return stays() && !farCopy;
+    }
+
     /// Whether it may be given anything to own or to hold.
     public boolean takes() {
-        return duty == NodeDuty.ACTIVE && !witness;
+        return duty == NodeDuty.ACTIVE && !witness && !farCopy;
     }
 
     /// Whether it is a witness that may be given a vote in a storage group.
@@ -112,7 +122,9 @@ public record Node(
                 remains,
                 witness,
                 disk,
-                tries);
+                tries,
+                site,
+                farCopy);
     }
 
     /// With what is known of its disk and of the tries to make a replica there.
@@ -134,7 +146,33 @@ public record Node(
                 remains,
                 witness,
                 trouble,
-                failed);
+                failed,
+                site,
+                farCopy);
+    }
+
+    /// In another site.
+    public Node inSite(String newSite, boolean far) {
+        return new Node(
+                name,
+                incarnation,
+                newestIncarnation,
+                clusterIncarnation,
+                host,
+                replicationPort,
+                linkPort,
+                hardware,
+                state,
+                since,
+                reason,
+                duty,
+                types,
+                remains,
+                witness,
+                disk,
+                tries,
+                newSite,
+                far);
     }
 
     /// With what is left of a virtual server that was deleted.
@@ -177,6 +215,8 @@ public record Node(
                 left,
                 witness,
                 disk,
-                tries);
+                tries,
+                site,
+                farCopy);
     }
 }

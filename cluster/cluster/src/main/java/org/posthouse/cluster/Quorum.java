@@ -20,21 +20,21 @@ public final class Quorum {
         return nodes % 2 == 1 ? nodes : nodes - 1;
     }
 
-    /// How many nodes count: those that take part and stay.
+    /// How many nodes count: those that take part and stay, but no far copy.
     public static int members(ClusterImage image) {
-        return (int) image.nodes().values().stream().filter(Node::stays).count();
+        return (int) image.nodes().values().stream().filter(Node::counts).count();
     }
 
     /// How many nodes count that can host something: all but a witness.
     public static int full(ClusterImage image) {
         return (int) image.nodes().values().stream()
-                .filter(node -> node.stays() && !node.witness())
+                .filter(node -> node.counts() && !node.witness())
                 .count();
     }
 
     /// How many full replicas a storage group is to have; a witness' comes besides ([Witness#wanted]).
     public static int replicas(ClusterImage image) {
-        return Math.min(REPLICAS, full(image));
+        return Witness.wanted(image) ? REPLICAS - 1 : Math.min(REPLICAS, full(image));
     }
 
     /// How many voters a storage group is to have.

@@ -19,7 +19,7 @@ public record Replica(String node, int incarnation, Role role, boolean lost) {
     public enum Role {
         /// Votes and counts for the majority.
         VOTER("voter"),
-        /// Follows the log for good, without a vote: the cluster group's even member.
+        /// Follows the log for good, without a vote: the cluster group's even member, or a far copy.
         LISTENER("listener"),
         /// Being filled; follows without a vote until it has caught up.
         ADDING("adding");

@@ -24,6 +24,11 @@ public record ReplicaSet(List<Replica> replicas, Optional<ReplicaChange> change)
         return replicas.stream().filter(Replica::votes).toList();
     }
 
+    /// The nodes of those.
+    public List<String> votingNodes() {
+        return voters().stream().map(Replica::node).toList();
+    }
+
     /// A node's replica that is not lost: of several, the newest.
     public Optional<Replica> of(Node node) {
         return of(node.name(), node.incarnation(), false);

@@ -64,6 +64,17 @@ public record VirtualServer(
                     preferred, possibleOwners, room, failback, failovers, failoverPeriodMillis, replaceLostAfterMillis);
         }
 
+        public Policy with(RoomPolicy changed) {
+            return new Policy(
+                    preferredOwners,
+                    possibleOwners,
+                    changed,
+                    failback,
+                    failovers,
+                    failoverPeriodMillis,
+                    replaceLostAfterMillis);
+        }
+
         /// How long a node is down before its replica is made anew elsewhere; the greatest number for never.
         public long replacesLostAfterMillis() {
             return replaceLostAfterMillis < 0

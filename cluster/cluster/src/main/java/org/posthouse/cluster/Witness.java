@@ -9,7 +9,8 @@ import org.posthouse.cluster.coordinator.Facts;
 ///
 /// In the cluster group it is a node like the others. In each storage group of a cluster with two full nodes it is the
 /// third voter, one with a log and no state: it opens nothing and gives no snapshot. It leads only for as long as it
-/// takes to hand its last entries to a full replica, and is nobody's owner or heir.
+/// takes to hand its last entries to a full replica, and is nobody's owner or heir. The same holds for
+/// more nodes in two sites, if the witness is in a third.
 ///
 /// Promise: of what is committed, the witness lacks in its log only what every full replica that votes holds
 /// ([Coverage], [#mayVote]). So a full replica that is elected with the witness' vote has everything, or gets from it
@@ -20,7 +21,7 @@ public final class Witness {
 
     /// Whether storage groups have a witness among their voters.
     static boolean wanted(ClusterImage image) {
-        return Quorum.full(image) == Quorum.REPLICAS - 1 && present(image);
+        return present(image) && (Quorum.full(image) == Quorum.REPLICAS - 1 || SiteSpread.witnessDecides(image));
     }
 
     /// Whether the cluster has a witness that stays.
@@ -60,7 +61,7 @@ public final class Witness {
     /// Nodes that can host something, by name.
     public static List<String> hosts(ClusterImage image) {
         return image.nodes().values().stream()
-                .filter(node -> !node.witness())
+                .filter(node -> !node.witness() && !node.farCopy())
                 .map(Node::name)
                 .toList();
     }

@@ -71,6 +71,20 @@ enum Invariants {
                     .isGreaterThanOrEqualTo(3);
         }
     },
+    /// A node of a far copy has no vote, and is neither owner nor heir.
+    FAR_COPY_NEVER_COUNTS {
+        @Override
+        void check(ModelCluster cluster, ClusterImage before) {
+            for (Node node : cluster.image.nodes().values()) {
+                if (node.farCopy()) {
+                    assertThat(cluster.image.clusterGroup().votingNodes()).doesNotContain(node.name());
+                    assertThat(servers(cluster))
+                            .noneMatch(server -> server.permission().permits(node.name())
+                                    || server.replicas().votingNodes().contains(node.name()));
+                }
+            }
+        }
+    },
     /// An epoch only rises.
     EPOCHS_RISE {
         @Override

@@ -29,7 +29,11 @@ final class Mistakes {
         /// The coordinator does not notice who has opened.
         OVERLOOKS_OPENS,
         /// A decision depends on something that is not kept of it.
-        DECIDES_BY_CHANCE
+        DECIDES_BY_CHANCE,
+        /// The replica of a far copy gets a vote in place of the third.
+        FAR_COPY_VOTES,
+        /// Replicas stay where they were before sites were set.
+        SITES_IGNORED
     }
 
     private final ModelCluster cluster;
@@ -64,6 +68,11 @@ final class Mistakes {
                 events.add(event);
             }
         }
+        if (made(Bug.FAR_COPY_VOTES)) {
+            events.replaceAll(this::withFarVote);
+        }
+        events.removeIf(
+                event -> made(Bug.SITES_IGNORED) && event.history().orElse("").contains("spread over the sites"));
         if (made(Bug.FAILS_BACK_UNASKED) && events.isEmpty()) {
             goBack(events);
         }
@@ -74,6 +83,22 @@ final class Mistakes {
             events.clear();
         }
         return new Decision(List.copyOf(events), decision.reply());
+    }
+
+    private Event withFarVote(Event event) {
+        if (!(event instanceof Event.ReplicaChangeStarted started)
+                || started.group().equals(ClusterImage.CLUSTER_GROUP)
+                || !cluster.image.nodes().get(started.added().node()).farCopy()) {
+            return event;
+        }
+        VirtualServer server = cluster.image.virtualServers().get(started.group());
+        return new Event.ReplicaChangeStarted(
+                started.group(),
+                new Replica(started.added().node(), started.added().incarnation(), Replica.Role.VOTER),
+                server.replicas().voters().stream()
+                        .filter(voter -> !server.permission().permits(voter.node()))
+                        .findFirst(),
+                started.reason());
     }
 
     private Event withoutRoom(Event.Permitted permitted) {

@@ -1,9 +1,11 @@
 package org.posthouse.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.Mistakes.Bug;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
 import org.posthouse.cluster.coordinator.Survival;
@@ -29,6 +32,8 @@ class SimulationTest {
     private static final int CALM_STEPS_MAX = 900;
     private static final int JOINING_MAX = 4;
     private static final int BUG_SEEDS_MAX = 60;
+    private static final int SITE_SEEDS = 4;
+    private static final String FAR = "far1";
 
     /// The short form. Four nodes with three virtual servers get as many seeds as the mistakes below may take to be
     /// caught. Many more, with messages, clocks and disks, are played by the module `sim`.
@@ -46,6 +51,28 @@ class SimulationTest {
                         "seed " + seed + ", " + nodes + " nodes, " + virtualServers + " virtual servers", e);
             }
         });
+    }
+
+    /// Sites are set on the running cluster, a far copy joins, and whole sites die too.
+    @ParameterizedTest
+    @CsvSource({"aabbc, 2", "aaabc, 1", "aab, 1"})
+    void theSameHoldsWithSites(String sites, int virtualServers) {
+        Long only = Long.getLong("posthouse.seed");
+        long first = only == null ? 0 : only;
+        long end = only == null ? (long) SITE_SEEDS * Integer.getInteger("posthouse.seeds", 1) : only + 1;
+        for (long seed = first; seed < end; seed++) {
+            try {
+                run(seed, sites.length(), virtualServers, sites, EnumSet.noneOf(Bug.class));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ", sites " + sites, e);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAR_COPY_VOTES, FAR_COPY_NEVER_COUNTS does not hold", "SITES_IGNORED, not whole after"})
+    void mistakesAboutSitesAreCaught(Bug bug, String said) {
+        assertThatThrownBy(() -> run(0, 5, 1, "aaabc", EnumSet.of(bug))).hasMessageContaining(said);
     }
 
     /// What the simulation says of each mistake, when it is made on purpose.
@@ -78,17 +105,39 @@ class SimulationTest {
     }
 
     private static void run(long seed, int nodes, int virtualServers, EnumSet<Bug> bugs) {
+        run(seed, nodes, virtualServers, "", bugs);
+    }
+
+    /// @param sites a letter for each node; `""` for none
+    private static void run(long seed, int nodes, int virtualServers, String sites, EnumSet<Bug> bugs) {
         ModelCluster cluster = new ModelCluster(seed, nodes, virtualServers);
         cluster.mistakes.make(bugs);
+        for (int k = 0; k < sites.length(); k++) {
+            cluster.submit(SetSite.of(sites.substring(k, k + 1), "n" + (k + 1)));
+        }
+        if (!sites.isEmpty()) {
+            cluster.install(FAR);
+            cluster.submit(ModelCluster.adding(FAR).inSite("far", true));
+        }
         RandomGenerator faults = new java.util.Random(seed * 31 + 7);
         ClusterImage before = cluster.image;
         for (int step = 0; step < FAULT_STEPS; step++) {
             disturb(cluster, faults, nodes);
+            if (!sites.isEmpty() && faults.nextInt(150) == 0) {
+                String lost = SiteSpread.of(cluster.image, "n" + (1 + faults.nextInt(nodes)));
+                cluster.image.nodes().values().stream()
+                        .filter(node -> node.site().equals(lost))
+                        .forEach(node -> cluster.kill(node.name()));
+            }
             cluster.step();
             Invariants.checkAll(cluster, before);
             before = cluster.image;
         }
         cluster.nodes.values().stream().filter(node -> !node.alive).forEach(node -> cluster.start(node.name, false));
+        if (!sites.isEmpty()) {
+            // Nothing is spread onto a disk that is not well.
+            cluster.disks.replaceAll((_, _) -> new Disk(500L << 30, 1000L << 30, 0, 0, ""));
+        }
         int calm = 0;
         // Heartbeats are up to a second old: what looks whole must do so for longer.
         for (int wholeFor = 0; wholeFor < 15; wholeFor = whole(cluster) ? wholeFor + 1 : 0) {
@@ -141,7 +190,7 @@ class SimulationTest {
         } else if (dice == 10 && faults.nextInt(10) == 0 && names.size() < nodes + JOINING_MAX) {
             String joining = "x" + names.size();
             cluster.install(joining);
-            cluster.submit(ModelCluster.adding(joining));
+            cluster.submit(ModelCluster.adding(joining).inSite(SiteSpread.of(cluster.image, name), false));
         } else if (dice == 12) {
             // Of 1,000 GB; at odd times its writes are slow.
             RandomGenerator disk = new java.util.Random(cluster.now);
@@ -177,6 +226,7 @@ class SimulationTest {
         }
         for (VirtualServer server : cluster.image.virtualServers().values()) {
             if (server.state() != GroupState.ONLINE
+                    || !spread(cluster.image, server.replicas())
                     || server.move().isPresent()
                     || server.replicas().change().isPresent()
                     || !Survival.of(cluster.image, cluster.facts(), server.name())
@@ -185,7 +235,22 @@ class SimulationTest {
             }
         }
         return cluster.image.nodes().values().stream().allMatch(node -> node.up() && node.stays())
+                && spread(cluster.image, cluster.image.clusterGroup())
                 && cluster.image.clusterGroup().change().isEmpty();
+    }
+
+    /// With three sites none has half of the votes, and each node of a far copy follows.
+    private static boolean spread(ClusterImage image, ReplicaSet set) {
+        List<String> voters = set.voters().stream()
+                .map(voter -> image.nodes().get(voter.node()).site())
+                .toList();
+        long sites = image.nodes().values().stream()
+                .filter(node -> !node.farCopy())
+                .map(Node::site)
+                .distinct()
+                .count();
+        return (sites < 3 || voters.stream().allMatch(site -> 2 * Collections.frequency(voters, site) < voters.size()))
+                && image.nodes().values().stream().allMatch(node -> !node.farCopy() || set.on(node.name()));
     }
 
     private static Map<String, OpenEpoch> epochs(ModelCluster cluster) {

@@ -1,7 +1,9 @@
 package org.posthouse.support;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.coordinator.SiteSurvival;
 
 /// What is known of a cluster: gathered from one that runs, or described in an inventory. What is not known is empty.
 ///
@@ -12,6 +14,7 @@ import java.util.Optional;
 /// @param directoryServers machines that serve a directory (domain controllers, LDAP servers), as far as told
 /// @param paths between pairs of nodes, as measured
 /// @param mail what nodes have found of mail to and from the world
+/// @param sites of a running cluster that has some
 public record ClusterFacts(
         String name,
         boolean described,
@@ -23,7 +26,40 @@ public record ClusterFacts(
         List<DirectoryServer> directoryServers,
         List<ServerFacts> virtualServers,
         List<PathFacts> paths,
-        Optional<List<MailCheck>> mail) {
+        Optional<List<MailCheck>> mail,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiteSurvival> sites) {
+
+    public ClusterFacts {
+        sites = sites == null ? List.of() : sites;
+    }
+
+    /// Without sites.
+    public ClusterFacts(
+            String name,
+            boolean described,
+            MailServer mailServer,
+            ClusterService service,
+            Optional<Boolean> catalogued,
+            List<NodeFacts> nodes,
+            Optional<List<FrontEndFacts>> frontEnds,
+            List<DirectoryServer> directoryServers,
+            List<ServerFacts> virtualServers,
+            List<PathFacts> paths,
+            Optional<List<MailCheck>> mail) {
+        this(
+                name,
+                described,
+                mailServer,
+                service,
+                catalogued,
+                nodes,
+                frontEnds,
+                directoryServers,
+                virtualServers,
+                paths,
+                mail,
+                List.of());
+    }
 
     /// What decides where virtual servers run.
     ///
@@ -118,6 +154,17 @@ public record ClusterFacts(
 
     /// Nodes that can host something.
     List<NodeFacts> hosts() {
-        return nodes.stream().filter(node -> !node.witness()).toList();
+        return nodes.stream()
+                .filter(node -> !node.witness() && !inFarCopy(node.name()))
+                .toList();
+    }
+
+    /// The site of a node, if it has one.
+    Optional<SiteSurvival> siteOf(String node) {
+        return sites.stream().filter(site -> site.nodes().contains(node)).findFirst();
+    }
+
+    boolean inFarCopy(String node) {
+        return siteOf(node).filter(SiteSurvival::farCopy).isPresent();
     }
 }

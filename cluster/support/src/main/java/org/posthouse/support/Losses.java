@@ -187,6 +187,7 @@ public final class Losses {
             lines.add(sentence("any two nodes at once", ofTwoNodes()));
         }
         ofSharedMachines().forEach(loss -> lines.add(sentence(loss.what(), List.of(loss))));
+        facts.sites().forEach(site -> lines.add(SiteRules.sentence(site)));
         return lines;
     }
 

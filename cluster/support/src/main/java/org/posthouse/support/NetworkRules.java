@@ -10,6 +10,7 @@ import java.util.TreeSet;
 final class NetworkRules {
     private static final String SECTION = "docs/design/replication.md";
     private static final long MEDIAN_MICROS_MAX = 20_000;
+    private static final long BETWEEN_SITES_MICROS_MAX = 50_000;
     private static final long OFFSET_MILLIS_MAX = 500;
     private static final long DAY_MILLIS = 86_400_000L;
     private static final long CERTIFICATE_DAYS_MIN = 30;
@@ -48,7 +49,8 @@ final class NetworkRules {
                     Severity.WARNING,
                     SupportLevel.LIMITED,
                     "Every delivery waits for one round trip, and silence of 300 ms begins an election.",
-                    "Keep it below " + Words.millis(MEDIAN_MICROS_MAX)
+                    "Keep it below " + Words.millis(MEDIAN_MICROS_MAX) + " (" + Words.millis(BETWEEN_SITES_MICROS_MAX)
+                            + " between sites; a far copy is exempt)"
                             + ", or give elections more time: POSTHOUSE_ELECTION_MILLIS, the same on all nodes.",
                     SECTION,
                     NetworkRules::roundTrip),
@@ -133,9 +135,13 @@ final class NetworkRules {
 
     private static void roundTrip(Rule.Case of, Rule.Answer answer) {
         for (ClusterFacts.PathFacts path : of.facts().paths()) {
+            if (of.facts().inFarCopy(path.from()) || of.facts().inFarCopy(path.to())) {
+                continue;
+            }
+            boolean sameSite = of.facts().siteOf(path.from()).equals(of.facts().siteOf(path.to()));
             path.medianMicros()
                     .ifPresent(median -> answer.keptIf(
-                            median <= MEDIAN_MICROS_MAX,
+                            median <= (sameSite ? MEDIAN_MICROS_MAX : BETWEEN_SITES_MICROS_MAX),
                             pair(path),
                             "the round trip is " + Words.millis(median) + " (median of " + path.sent() + ")"));
         }

@@ -10,6 +10,7 @@ public final class Rules {
     public static final List<Rule> ALL = Stream.of(
                     PolicyRules.ALL,
                     PlacementRules.ALL,
+                    SiteRules.ALL,
                     StorageRules.ALL,
                     NetworkRules.ALL,
                     MachineRules.ALL,

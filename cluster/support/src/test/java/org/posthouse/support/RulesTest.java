@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.support.ClusterFacts.FrontEndFacts;
 import org.posthouse.support.NodeFacts.Duty;
 import org.posthouse.support.Rule.Outcome;
@@ -199,6 +200,16 @@ class RulesTest {
             s.servers.clear();
             s.servers.add(Sample.shared("vs1", "n1", "nfs4", Optional.of("storage")));
         });
+        silent("site-loss", RulesTest::asItIs);
+        kept("site-loss", s -> s.sites = List.of(Sample.site("a", false, "n1")));
+        broken(
+                "site-loss",
+                "site a: no heir. Add one.",
+                s -> s.sites = List.of(Sample.site("a", false, "n1", new SiteSurvival.Problem("no heir", "Add one."))));
+        broken(
+                "passive-capacity",
+                "without it vs1 would be failed",
+                s -> s.sites = List.of(Sample.site("far", true, "n4")));
         kept("quorum-survives-node", RulesTest::asItIs);
         broken("quorum-survives-node", "n1: without it no majority", s -> {
             s.nodes.removeIf(node -> node.name.equals("n3") || node.name.equals("n4"));
@@ -323,6 +334,12 @@ class RulesTest {
                 "round-trip",
                 "n1 to n3: the round trip is 45 ms",
                 s -> s.paths.add(Sample.path("n1", "n3", true, 0, 45_000, 0, true)));
+        kept("round-trip", s -> {
+            s.sites = List.of(
+                    Sample.site("a", false, "n1"), Sample.site("b", false, "n3"), Sample.site("far", true, "n4"));
+            s.paths.add(Sample.path("n1", "n3", true, 0, 45_000, 0, true));
+            s.paths.add(Sample.path("n1", "n4", true, 0, 300_000, 0, true));
+        });
         kept("loss", RulesTest::asItIs);
         broken("loss", "n1 to n3: 2 of 20", s -> s.paths.add(Sample.path("n1", "n3", true, 2, 300, 0, true)));
         kept("two-networks", RulesTest::asItIs);

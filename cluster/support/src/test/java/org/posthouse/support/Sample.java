@@ -3,6 +3,7 @@ package org.posthouse.support;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.support.ClusterFacts.ClusterService;
 import org.posthouse.support.ClusterFacts.DirectoryServer;
 import org.posthouse.support.ClusterFacts.FrontEndFacts;
@@ -27,6 +28,7 @@ final class Sample {
     List<DirectoryServer> directories = List.of(new DirectoryServer("ldap1", Optional.of("machine-ldap1")));
     List<ServerFacts> servers = new ArrayList<>();
     List<PathFacts> paths = new ArrayList<>();
+    List<SiteSurvival> sites = List.of();
 
     Sample() {
         for (int i = 1; i <= 4; i++) {
@@ -116,7 +118,12 @@ final class Sample {
                 directories,
                 List.copyOf(servers),
                 List.copyOf(paths),
-                mail);
+                mail,
+                sites);
+    }
+
+    static SiteSurvival site(String name, boolean farCopy, String node, SiteSurvival.Problem... problems) {
+        return new SiteSurvival(name, farCopy, List.of(node), List.of(), problems.length == 0, List.of(problems));
     }
 
     static ClusterService own() {

@@ -19,6 +19,7 @@ import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
+import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.change.UserImportCommand;
@@ -108,7 +109,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case Command.Internal _, Command.OfGroup _, Command.OfResource _ -> Stream.of(Needs.CLUSTER);
             case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
             case AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
-            case PublicAddressCommand _, RestoreCommand _, ScanCommand _ -> Stream.of(Needs.CLUSTER);
+            case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);
         };
     }
 

@@ -116,51 +116,65 @@ final class Admitting {
     ///
     /// @param witness whether it is to be a witness; one that lost its disk is one again, asked for or not
     /// @param tell is told the token, then what became of it
-    void node(Machine machine, String name, boolean witness, Consumer<String> tell) throws IOException {
+    void node(Machine machine, String name, boolean witness, SiteOptions site, Consumer<String> tell)
+            throws IOException {
         if (new OutsideServer(machine.dir()).exists()) {
             throw new IOException("the virtual server in " + machine.dir()
                     + " is managed by a third-party cluster service, so no node can join it. Add"
                     + " the machine to that service");
         }
-        admit(machine, "node:" + name, "posthouse node join", tell, (control, claimed) -> {
-            NodeClaims claims = read(claimed, NodeClaims.class);
-            var _ = CertifiedHosts.certifiable(claims.address());
-            ClusterImage image = control.image();
-            boolean again = Witness.is(image, name);
-            Map<String, NewKeys.Issued> issued = Map.of();
-            if (claims.companions() != null) {
-                Companions companions = new Companions(name);
-                requireName(companions.frontEnd());
-                issued = companions.issue(machine, image, claims.companions(), claims.address(), witness || again);
-            }
-            // Of a node with the same address it says nothing new: a lost machine is rebuilt under its name.
-            var _ = control.submit(new AddNode(
-                    name, claims.address(), claims.replicationPort(), claims.linkPort(), "", witness || again));
-            for (var each : issued.entrySet()) {
-                var _ = control.submit(new AccessCommand.AdmitOutsider(
-                        each.getKey(), each.getValue().fingerprint()));
-            }
-            Welcome welcome = welcome(machine, control).with(issued);
-            machine.know(name, claims.address(), claims.linkPort());
-            return welcome;
-        });
+        admit(
+                machine,
+                "node:" + name,
+                "posthouse node join",
+                tell,
+                image -> site.checkNode(image, name, witness),
+                (control, claimed) -> {
+                    NodeClaims claims = read(claimed, NodeClaims.class);
+                    var _ = CertifiedHosts.certifiable(claims.address());
+                    ClusterImage image = control.image();
+                    boolean again = Witness.is(image, name);
+                    Map<String, NewKeys.Issued> issued = Map.of();
+                    if (claims.companions() != null) {
+                        Companions companions = new Companions(name);
+                        requireName(companions.frontEnd());
+                        issued = companions.issue(
+                                machine, image, claims.companions(), claims.address(), witness || again);
+                    }
+                    // Of a node with the same address it says nothing new: a lost machine is rebuilt under its name.
+                    var _ = control.submit(site.applyTo(new AddNode(
+                            name,
+                            claims.address(),
+                            claims.replicationPort(),
+                            claims.linkPort(),
+                            "",
+                            witness || again)));
+                    if (issued.containsKey(new Companions(name).frontEndPeer())) {
+                        site.place(control, List.of(), List.of(new Companions(name).frontEnd()));
+                    }
+                    for (var each : issued.entrySet()) {
+                        var _ = control.submit(new AccessCommand.AdmitOutsider(
+                                each.getKey(), each.getValue().fingerprint()));
+                    }
+                    Welcome welcome = welcome(machine, control).with(issued);
+                    machine.know(name, claims.address(), claims.linkPort());
+                    return welcome;
+                });
     }
 
     /// Admits a front end.
-    void frontEnd(Machine machine, String name, Consumer<String> tell) throws IOException {
-        admit(
-                machine,
-                "front-end:" + name,
-                "posthouse front-end join",
-                tell,
-                (control, _) -> welcome(machine, control));
+    void frontEnd(Machine machine, String name, SiteOptions site, Consumer<String> tell) throws IOException {
+        admit(machine, "front-end:" + name, "posthouse front-end join", tell, site::checkFrontEnd, (control, _) -> {
+            site.place(control, List.of(), List.of(name));
+            return welcome(machine, control);
+        });
     }
 
     /// Admits an operator.
     ///
     /// @param peer its name, with its role
     void operator(Machine machine, String peer, Consumer<String> tell) throws IOException {
-        admit(machine, peer, "posthouse operator join", tell, (control, _) -> welcome(machine, control));
+        admit(machine, peer, "posthouse operator join", tell, _ -> {}, (control, _) -> welcome(machine, control));
     }
 
     /// @throws IOException if other commands would not take it as a name
@@ -197,11 +211,17 @@ final class Admitting {
                 Map.of());
     }
 
+    /// Refuses before a token is made.
+    private interface Precondition {
+        void check(ClusterImage image) throws IOException;
+    }
+
     private interface Terms {
         Welcome welcome(ClusterControl control, byte[] claims) throws IOException;
     }
 
-    private void admit(Machine machine, String peer, String command, Consumer<String> tell, Terms terms)
+    private void admit(
+            Machine machine, String peer, String command, Consumer<String> tell, Precondition precondition, Terms terms)
             throws IOException {
 
         if (Files.notExists(machine.authority())) {
@@ -214,6 +234,7 @@ final class Admitting {
         try (ClusterControl control = ClusterControl.open(machine)) {
             ClusterImage image = control.image();
             requireAdmissible(control, image, peer);
+            precondition.check(image);
             try (Admission admission = Admission.open(
                     Authority.open(machine.authority()),
                     PeerIdentity.load(machine.operatorTls()),

@@ -126,25 +126,10 @@ final class ClusterCommand extends OperatorCommand {
                     String reason)
             throws IOException {
         Installation installation = dir.open();
-        NodeSetup setup =
-                switch (installation) {
-                    case Machine machine -> machine.node();
-                    case ClusterFolder sample -> {
-                        String node = name.orElseThrow(() -> wrong("missing NAME: a node of the sample cluster"));
-                        if (!sample.sample().nodeNames().contains(node)) {
-                            throw wrong("there is no node '" + node + "' here, but "
-                                    + String.join(", ", sample.sample().nodeNames()));
-                        }
-                        yield sample.node(node);
-                    }
-                };
-        Optional<RecoveryJournal> begun = RecoveryJournal.find(setup.folder());
-        if (begun.isPresent()) {
-            if (yes) {
-                Recovering.finish(installation, setup.folder(), begun.get());
-            }
-            return say("A recovery of " + setup.name() + " was cut short"
-                    + (yes ? "; it is finished now. Start the node." : ": 'cluster recover --yes' finishes it."));
+        NodeSetup setup = Recovering.node(installation, name, this::wrong);
+        Optional<String> interrupted = Recovering.resume(installation, setup, yes);
+        if (interrupted.isPresent()) {
+            return say(interrupted.get());
         }
         long now = System.currentTimeMillis();
         Recovering recovering = Recovering.look(installation, setup);

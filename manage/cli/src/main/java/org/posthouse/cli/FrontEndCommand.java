@@ -34,9 +34,14 @@ final class FrontEndCommand extends OperatorCommand {
             name = "admit",
             mixinStandardHelpOptions = true,
             description = "Print a token for 'front-end join' on a new machine, and wait until it is used.")
-    int admit(@Mixin DirOption dir, @Mixin Admitting admitting, @Parameters(paramLabel = "NAME") String name)
+    int admit(
+            @Mixin DirOption dir,
+            @Mixin Admitting admitting,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--site", paramLabel = "SITE", defaultValue = "", description = "The site that it is in.")
+                    String site)
             throws IOException {
-        admitting.frontEnd(dir.machine(), name, this::say);
+        admitting.frontEnd(dir.machine(), name, SiteOptions.of(site), this::say);
         return CommandLine.ExitCode.OK;
     }
 

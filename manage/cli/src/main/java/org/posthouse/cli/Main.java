@@ -51,6 +51,7 @@ public final class Main implements Runnable {
             ExportCommand.class,
             SendmailCommand.class,
             SieveCommand.class,
+            SiteCommand.class,
             ServerCommand.class,
             ConsoleCommand.class,
             ApiCommand.class,
@@ -61,7 +62,7 @@ public final class Main implements Runnable {
             + " resource-type user import export alias forward list sieve ldap oidc queue trace quarantine incident"
             + " recall backup restore undelete retention hold mail"
             + " folder domain dmarc connector feed scan certificate metrics alert node"
-            + " server front-end operator console role token access app-password audit api settings upgrade";
+            + " server front-end site operator console role token access app-password audit api settings upgrade";
 
     /// These need all others beside them.
     private static final List<Class<?>> ABOUT_ALL =

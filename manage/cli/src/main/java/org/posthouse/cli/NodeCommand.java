@@ -41,7 +41,8 @@ final class NodeCommand extends OperatorCommand {
                             names = "--witness",
                             description = "Add a witness: it votes and keeps a log, and hosts nothing, so that two"
                                     + " nodes survive the loss of one.")
-                    boolean witness)
+                    boolean witness,
+            @Mixin SiteOptions site)
             throws IOException {
         ClusterFolder folder = dir.sample();
         SampleCluster sample = folder.sample();
@@ -50,9 +51,10 @@ final class NodeCommand extends OperatorCommand {
         }
         String name = sample.nextNode(witness);
         try (ClusterControl control = ClusterControl.open(folder)) {
+            site.checkNode(control.image(), name, witness);
             // Said again after a failure it does nothing new: the name is the same until the folder has the node.
-            var unused = control.submit(
-                    new AddNode(name, sample.nodeAddress(name), sample.raftPort(), sample.linkPort(), "", witness));
+            var unused = control.submit(site.applyTo(
+                    new AddNode(name, sample.nodeAddress(name), sample.raftPort(), sample.linkPort(), "", witness)));
             folder = folder.withNextNode(witness);
             ProcessHandle process = SampleProcesses.start(folder, name);
             control.await(JOINED_MAX, "the start of " + name, status -> ClusterControl.nodeState(status, name)
@@ -74,9 +76,10 @@ final class NodeCommand extends OperatorCommand {
                             names = "--witness",
                             description = "As a witness: it votes and keeps a log, and hosts nothing, so that two nodes"
                                     + " and a small machine survive the loss of one. A cluster has one at most.")
-                    boolean witness)
+                    boolean witness,
+            @Mixin SiteOptions site)
             throws IOException {
-        admitting.node(dir.machine(), name, witness, this::say);
+        admitting.node(dir.machine(), name, witness, site, this::say);
         return CommandLine.ExitCode.OK;
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import org.posthouse.agent.NodeRecovery;
 import org.posthouse.agent.NodeRecovery.Held;
 import org.posthouse.cluster.ClusterImage;
@@ -30,6 +31,32 @@ import org.posthouse.services.text.TextTable;
 record Recovering(Installation installation, NodeSetup setup, NodeRecovery recovery) {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(1);
 
+    /// The node that a command means: this machine's, or the named one of a sample cluster.
+    static NodeSetup node(Installation installation, Optional<String> name, Function<String, RuntimeException> wrong)
+            throws IOException {
+        return switch (installation) {
+            case Machine machine -> machine.node();
+            case ClusterFolder sample -> {
+                String node = name.orElseThrow(() -> wrong.apply("missing NAME: a node of the sample cluster"));
+                if (!sample.sample().nodeNames().contains(node)) {
+                    throw wrong.apply("there is no node '" + node + "' here, but "
+                            + String.join(", ", sample.sample().nodeNames()));
+                }
+                yield sample.node(node);
+            }
+        };
+    }
+
+    /// Reports a recovery that was cut short, and finishes it if that is confirmed.
+    static Optional<String> resume(Installation installation, NodeSetup setup, boolean confirmed) throws IOException {
+        Optional<RecoveryJournal> begun = RecoveryJournal.find(setup.folder());
+        if (begun.isPresent() && confirmed) {
+            finish(installation, setup.folder(), begun.get());
+        }
+        return begun.map(_ -> "A recovery of " + setup.name() + " was cut short"
+                + (confirmed ? "; it is finished now. Start the node." : ": 'cluster recover --yes' finishes it."));
+    }
+
     /// Looks; changes nothing.
     ///
     /// @throws IOException if the node runs, or holds nothing to go on with
@@ -45,7 +72,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         return new Recovering(installation, setup, NodeRecovery.look(setup.folder(), setup.clusterId(), setup.name()));
     }
 
-    private List<String> lostNodes() {
+    List<String> lostNodes() {
         return recovery.image().nodes().keySet().stream()
                 .filter(name -> !name.equals(setup.name()))
                 .toList();
@@ -123,7 +150,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         return position.index() + " of term " + position.term();
     }
 
-    private static String time(long millis, long now) {
+    static String time(long millis, long now) {
         long seconds = Math.max(0, (now - millis) / 1000);
         String age = seconds < 120
                 ? seconds + " s"
@@ -133,7 +160,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         return Reports.utc(millis) + " (" + age + " ago)";
     }
 
-    private long users(String server) {
+    long users(String server) {
         return recovery.image().directory().users().values().stream()
                 .filter(user -> user.virtualServer().equals(server))
                 .count();
@@ -305,7 +332,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
                 + String.join("\n  ", steps) + "\n" + warning();
     }
 
-    private String warning() {
+    String warning() {
         return lostNodes().isEmpty()
                 ? ""
                 : "Never start the lost nodes (" + String.join(", ", lostNodes()) + ") with what is on their disks:"
@@ -317,7 +344,7 @@ record Recovering(Installation installation, NodeSetup setup, NodeRecovery recov
         boolean tight = recovery.image().virtualServers().values().stream()
                 .anyMatch(server -> recovery.held().containsKey(server.name())
                         && server.policy().room().limit() < held);
-        return tight
+        return tight && !recovery.image().nodes().get(setup.name()).farCopy()
                 ? Optional.of("posthouse group prop VIRTUAL-SERVER 'room=stack " + held
                         + "'   for each, to have all of them online on one node")
                 : Optional.empty();

@@ -84,6 +84,9 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
     private Optional<Path> tokenFile = Optional.empty();
 
     @Mixin
+    private SiteOptions site;
+
+    @Mixin
     private SetupRestore restore;
 
     @Mixin
@@ -249,6 +252,9 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         try (ClusterControl control = ClusterControl.open(machine)) {
             control.await(UP_MAX, "the start of " + node, status -> serves(status, node, frontEnd));
             new Companions(node).register(machine, control);
+            if (admit.isEmpty()) {
+                site.place(control, List.of(node), frontEnd.stream().toList());
+            }
             ClusterImage image = control.image();
             boolean pending = BackupStatus.restorePending(image);
             if (!pending
@@ -264,7 +270,7 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
                     say(name + " is a member already. If it lost its disk: posthouse node admit " + name);
                 } else {
                     Optional<Path> file = tokenFile.map(path -> Files.isDirectory(path) ? path.resolve(name) : path);
-                    Admitting.forSetup(file).node(machine, name, false, this::say);
+                    Admitting.forSetup(file).node(machine, name, false, site, this::say);
                 }
             }
             if (restore.wanted()) {

@@ -17,6 +17,7 @@ record ClusterPages(ClusterView cluster) {
         routes.get("/nodes", VIEW_CLUSTER, all("nodes"));
         routes.get("/nodes/{name}", VIEW_CLUSTER, one("node", Snapshot::node));
         routes.get("/nodes/{name}/drain", MANAGE_CLUSTER, one("nodeDrain", Snapshot::node));
+        routes.get("/sites", VIEW_CLUSTER, all("sites"));
         routes.get("/front-ends", VIEW_CLUSTER, all("frontEnds"));
         routes.get("/front-ends/{name}/drain", MANAGE_CLUSTER, one("frontEndDrain", Snapshot::frontEnd));
     }

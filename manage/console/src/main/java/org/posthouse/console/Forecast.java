@@ -117,7 +117,7 @@ record Forecast(String subject, Tone tone, String text) {
 
     private static boolean neededForMajority(Snapshot cluster, ServerStatus server, String node) {
         List<ReplicaStatus> voters = server.replicas().stream()
-                .filter(replica -> !List.of("listener", "adding").contains(replica.role()))
+                .filter(replica -> !List.of("listener", "far-copy", "adding").contains(replica.role()))
                 .toList();
         List<String> working = voters.stream()
                 .filter(replica -> !replica.role().equals("failed"))

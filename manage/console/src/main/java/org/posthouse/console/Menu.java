@@ -30,6 +30,7 @@ final class Menu {
                     new Link("/servers", "Virtual servers", VIEW_CLUSTER),
                     new Link("/nodes", "Nodes", VIEW_CLUSTER),
                     new Link("/front-ends", "Front ends", VIEW_CLUSTER),
+                    new Link("/sites", "Sites", VIEW_CLUSTER),
                     new Link("/events", "Events", VIEW_CLUSTER),
                     new Link("/charts", "Charts", VIEW_CLUSTER),
                     new Link("/validation", "Validation", VIEW_CLUSTER)),

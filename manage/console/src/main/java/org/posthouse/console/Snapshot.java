@@ -79,7 +79,7 @@ record Snapshot(ClusterImage image, StatusReport status, List<String> missingFro
             return "heir";
         }
         return replica(server, node)
-                .map(replica -> replica.role().equals("witness") ? "witness" : "replica")
+                .map(replica -> List.of("witness", "far-copy").contains(replica.role()) ? replica.role() : "replica")
                 .orElse("");
     }
 

@@ -120,7 +120,9 @@ final class FakeCluster implements ClusterView {
                 node.since(),
                 0,
                 Optional.of(disk),
-                false);
+                false,
+                node.site(),
+                node.farCopy());
     }
 
     private ServerStatus status(VirtualServer server) {

@@ -26,6 +26,8 @@ enum Metric {
     REPLICA_SPACE_NEEDED_BYTES("Additional disk space that the replica needs to catch up.", "server", "node"),
     REPLICA_DIVERGED("1 from when the replica differs from the others until that is cleared.", "server", "node"),
     REPLICA_LAST_SCRUB_TIMESTAMP_SECONDS("When the last full scrub ended; 0 if none has.", "server", "node"),
+    SITE_SURVIVES_LOSS("Whether mail would go on by itself without the site.", "site"),
+    FAR_COPY_LAG_SECONDS("Age of the oldest write that a far copy lacks.", "server", "node"),
     FAILOVERS_TOTAL("Virtual servers that the node took over unplanned.", "process"),
     FRONT_END_UP("Whether the front end is up.", "front_end"),
     FRONT_END_CONNECTIONS("Client connections at the front end.", "front_end"),

@@ -24,6 +24,7 @@ public final class StatusMetrics {
         status.path("virtualServers").forEach(metrics::server);
         status.path("frontEnds").forEach(metrics::frontEnd);
         activity.missingFrontEnds(status).forEach(name -> metrics.out.put(Metric.FRONT_END_UP, false, name));
+        status.path("sites").forEach(metrics::site);
         status.path("engines").forEach(metrics::engine);
         activity.processes().forEach(metrics::process);
         activity.servers().forEach(metrics::load);
@@ -117,6 +118,16 @@ public final class StatusMetrics {
                     Metric.REPLICA_LAST_SCRUB_TIMESTAMP_SECONDS,
                     replica.at("/scrub/lastPassMillis").asLong() / 1000,
                     labels);
+        }
+    }
+
+    private void site(JsonNode site) {
+        out.put(Metric.SITE_SURVIVES_LOSS, site.path("survivesLoss").asBoolean(), text(site, "name"));
+        for (JsonNode copy : site.path("copies")) {
+            long seconds = copy.path("lagSeconds").asLong();
+            if (seconds >= 0) {
+                out.put(Metric.FAR_COPY_LAG_SECONDS, seconds, text(copy, "virtualServer"), text(copy, "node"));
+            }
         }
     }
 

@@ -22,6 +22,7 @@ import org.posthouse.operations.cluster.MoveOperations;
 import org.posthouse.operations.cluster.NodeOperations;
 import org.posthouse.operations.cluster.ResourceOperations;
 import org.posthouse.operations.cluster.ResourceTypeOperations;
+import org.posthouse.operations.cluster.SiteOperations;
 import org.posthouse.operations.cluster.StatusOperations;
 import org.posthouse.operations.flow.CertificateOperations;
 import org.posthouse.operations.flow.ConnectorOperations;
@@ -80,6 +81,7 @@ public final class OperationCatalog {
             NodeOperations.class,
             ResourceOperations.class,
             ResourceTypeOperations.class,
+            SiteOperations.class,
             StatusOperations.class,
             // People
             AliasOperations.class,

@@ -55,6 +55,7 @@ import picocli.CommandLine.Spec;
             RollingUpgrade.class,
             SuccessiveLosses.class,
             TwoAndWitness.class,
+            Stretched.class,
             ServiceFailures.class,
             Majority.class,
             PowerLoss.class,

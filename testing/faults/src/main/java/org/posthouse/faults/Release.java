@@ -58,6 +58,8 @@ final class Release implements Callable<Integer> {
             "losses --stack 2",
             "shared",
             "witness",
+            "stretched --strict",
+            "stretched --nodes-per-site 1 --seconds 60 --strict",
             "services",
             "majority",
             "power-loss --rounds 100",

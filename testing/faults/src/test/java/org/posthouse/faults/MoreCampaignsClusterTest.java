@@ -27,6 +27,7 @@ class MoreCampaignsClusterTest {
             "restore",
             "grow --rate 40",
             "witness --rate 30",
+            "stretched --seconds 5 --rounds 1 --cut-seconds 4 --rate 20",
             "kept-clients --rounds 3 --messages 100",
             "majority",
             "managesieve --rounds 2",

@@ -24,6 +24,7 @@ final class Faults {
     private final World world;
     private final Operator operator;
     private boolean calm = true;
+    private boolean mending = true;
     private long heldOffUntil;
     private int joined;
     private final SortedSet<String> gone = new TreeSet<>();
@@ -37,6 +38,7 @@ final class Faults {
         calm = false;
         next();
         world.sharedFaults.begin();
+        world.siteFaults.begin();
     }
 
     private void next() {
@@ -135,7 +137,7 @@ final class Faults {
         restart(node, restartMillis);
     }
 
-    private void cutPower(SimNode node, int restartMillis) {
+    void cutPower(SimNode node, int restartMillis) {
         if (node.alive()) {
             count("power losses", node, "loses power");
             node.cutPower();
@@ -239,7 +241,7 @@ final class Faults {
         world.time.after(millis, this::heal);
     }
 
-    private void cut(String one, String other) {
+    void cut(String one, String other) {
         world.network.cut(one, other);
         world.network.cut(other, one);
     }
@@ -262,7 +264,7 @@ final class Faults {
         }
     }
 
-    private void heal() {
+    void heal() {
         if (!world.network.whole()) {
             world.story.tell(() -> "*** the network is whole again");
             world.network.heal();
@@ -403,7 +405,7 @@ final class Faults {
             SimNode node = new SimNode(world, name, new NodeDisk(false));
             count("nodes that join", node, "joins");
             world.nodes.put(name, node);
-            operator.submit(new Command.AddNode(name, name + ".example.org", 7000, 7001, ""));
+            operator.submit(world.siteFaults.placed(new Command.AddNode(name, name + ".example.org", 7000, 7001, "")));
             restart(node, dice(2_000));
         }
     }
@@ -433,6 +435,7 @@ final class Faults {
         heal();
         world.broken.clear();
         world.sharedFaults.end();
+        world.siteFaults.end();
         for (SimNode node : world.nodes.values()) {
             node.disk().hangsUntil = 0;
             node.disk().full = false;
@@ -444,7 +447,15 @@ final class Faults {
         callBack();
     }
 
+    /// From now on nothing is started or called back any more.
+    void stopMending() {
+        mending = false;
+    }
+
     private void callBack() {
+        if (!mending) {
+            return;
+        }
         world.nodes.values().forEach(this::start);
         ClusterImage image = world.images.newest();
         SortedMap<String, Command> commands = new TreeMap<>();

@@ -50,6 +50,18 @@ enum Invariant {
     SEALED_AWAY_ANSWERS_NOTHING,
     /// What was acknowledged from a shared folder is in what each later holder goes on from, and there in the end (P1).
     SEALED_HAS_WHAT_WAS_ACKNOWLEDGED,
+    /// With three sites, room in another, and nothing broken, no site has half of any group's votes.
+    SPREAD_OVER_SITES,
+    /// With nothing broken, an heir is in another site than its owner if a node there has room.
+    HEIR_IN_ANOTHER_SITE,
+    /// When a site is lost of which that was said to be survived, all virtual servers take writes within a bound.
+    SITE_LOSS_SURVIVED_AS_SAID,
+    /// A node of a far copy is given no vote and nothing to own, and gives up those that it had.
+    FAR_COPY_NEVER_COUNTS,
+    /// With nothing broken, a far copy gets every committed entry.
+    FAR_COPY_GETS_EVERYTHING,
+    /// A commit takes less than a round trip to the far copy.
+    FAR_COPY_SLOWS_NOTHING,
     /// A node that runs and is reached is not said to be down: a pause of the watcher is no death of the watched.
     NOBODY_ACCUSED_FALSELY,
     /// The image is the same on all nodes at the same version.

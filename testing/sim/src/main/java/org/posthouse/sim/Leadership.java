@@ -250,7 +250,11 @@ final class Leadership {
         Config config = disk.config();
         for (int index = disk.last(); index > disk.committed() && disk.termAt(index) == term; index--) {
             int candidate = index;
-            if (config.majority(id -> match(id) >= candidate)) {
+            boolean waits = world.makes(Mistake.COMMIT_WAITS_FOR_FAR_COPY)
+                    && config.members().stream()
+                            .anyMatch(id ->
+                                    id.node().equals(SiteLayout.FAR_NODE) && match(id) > 0 && match(id) < candidate);
+            if (!waits && config.majority(id -> match(id) >= candidate)) {
                 member.commit(index);
                 followers.forEach((id, follower) -> {
                     if (!ended && !follower.awaiting) {

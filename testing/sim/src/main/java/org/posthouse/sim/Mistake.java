@@ -44,5 +44,19 @@ enum Mistake {
     /// What was written to a shared folder is acknowledged without asking whether it is still held.
     ANSWERS_WITHOUT_HOLDING,
     /// Who finds a shared folder's lock free takes it over at once, though it was not the holder who had that.
-    TAKER_TRUSTS_ITS_LOCK
+    TAKER_TRUSTS_ITS_LOCK,
+    /// Replicas stay where they were before sites were set.
+    REPLICAS_NOT_SPREAD,
+    /// So do the cluster's votes.
+    VOTES_NOT_SPREAD,
+    /// The heir is chosen in the owner's site.
+    HEIR_BESIDE_OWNER,
+    /// A replica in the far copy gets a vote.
+    FAR_COPY_VOTES,
+    /// The far copy gets no replica.
+    FAR_COPY_FORGOTTEN,
+    /// A leader commits only what the far copy has too.
+    COMMIT_WAITS_FOR_FAR_COPY,
+    /// Operators are told of every site that its loss is survived.
+    EVERY_SITE_SAID_SURVIVED
 }

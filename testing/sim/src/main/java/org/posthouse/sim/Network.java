@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 /// Messages between nodes: late by chance, lost where a link is cut or poor, and gone with the process that they were
 /// for. A message to a stopped process waits for it in the kernel.
 final class Network {
+    /// What a message to or from the far copy takes besides.
+    static final int FAR_MILLIS = 200;
+
     private static final int SLOW_ONE_IN = 60;
     private static final int SLOW_MILLIS = 50;
     private static final int POOR_LOSES_ONE_IN = 3;
@@ -71,7 +74,10 @@ final class Network {
                 return;
             }
         }
-        target.receive(target == from ? 0 : delay(), () -> arrival.accept(target.agent()));
+        boolean far = from.name.equals(SiteLayout.FAR_NODE) || to.equals(SiteLayout.FAR_NODE);
+        target.receive(
+                target == from ? 0 : delay() + (far && world.siteFaults.distant() ? FAR_MILLIS : 0),
+                () -> arrival.accept(target.agent()));
     }
 
     /// Asks another node and hears its answer, or nothing within the time.

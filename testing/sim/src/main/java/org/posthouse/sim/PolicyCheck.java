@@ -26,6 +26,7 @@ final class PolicyCheck {
     /// Checks a version and the change that made it.
     void check(ClusterImage before, Change change, ClusterImage after) {
         for (int k = 0; k < change.events().size(); k++) {
+            SiteCheck.checkEvent(before, change.events().get(k));
             if (judged(change.events().get(k))) {
                 Change earlier = new Change(
                         before.version(), change.at(), change.events().subList(0, k));
@@ -131,6 +132,7 @@ final class PolicyCheck {
         return node != null
                 && node.duty() == NodeDuty.ACTIVE
                 && !node.witness()
+                && !node.farCopy()
                 && server.policy().allows(name)
                 && room(image, server, name);
     }
@@ -159,7 +161,9 @@ final class PolicyCheck {
         boolean failed = change.events().stream()
                 .anyMatch(event ->
                         event instanceof Event.FailoverCounted(String of, String _) && of.equals(server.name()));
-        boolean givenAway = duty == NodeDuty.DRAINING || duty == NodeDuty.EVICTING;
+        boolean givenAway = duty == NodeDuty.DRAINING
+                || duty == NodeDuty.EVICTING
+                || then.nodes().get(owner).farCopy();
         boolean crowded = !room(then, server, owner);
         boolean back = server.policy().failback().allowed(change.at())
                 && server.policy().rank(move.target()) < server.policy().rank(owner);

@@ -74,6 +74,10 @@ final class Run {
                 Invariant.NOTHING_GOES_BACK_UNASKED,
                 "all was whole, with epochs " + epochs + "; now they are " + epochs());
         world.images.newest().virtualServers().values().forEach(this::checkKept);
+        if (world.layout.isPresent()) {
+            SiteCheck.checkFarCopy(world);
+            SiteCheck.checkLoss(world);
+        }
         world.images.replay();
         world.tally.add("events", world.time.events());
     }
@@ -91,13 +95,15 @@ final class Run {
         long wholeSince = begun;
         while (world.time.now() - wholeSince < WHOLE_FOR_MILLIS) {
             world.time.runUntil(world.time.now() + LOOK_MILLIS);
-            Optional<String> missing = missing();
+            Optional<Violation> missing = missing()
+                    .map(what -> new Violation(
+                            Invariant.ONLINE_WHEN_ALLOWED, "after " + CALM_MILLIS_MAX / 1000 + " s of calm " + what))
+                    .or(() -> world.layout.flatMap(_ -> SiteCheck.missing(world.images.newest())));
             if (missing.isPresent()) {
                 wholeSince = world.time.now();
-                Violation.unless(
-                        world.time.now() - begun < CALM_MILLIS_MAX,
-                        Invariant.ONLINE_WHEN_ALLOWED,
-                        "after " + CALM_MILLIS_MAX / 1000 + " s of calm " + missing.get());
+                if (world.time.now() - begun >= CALM_MILLIS_MAX) {
+                    throw missing.get();
+                }
             }
         }
         world.tally.add("seconds until whole", (world.time.now() - begun) / 1000);
@@ -130,6 +136,7 @@ final class Run {
                 .map(node -> "node " + node.name() + " is " + node.state().text() + " and "
                         + node.duty().text())
                 .findFirst()
+                .or(() -> world.siteFaults.missing(image).map(command -> command + " was not carried out"))
                 .or(() -> image.clusterGroup().change().map(change -> "the cluster group changes: " + change.text()));
     }
 

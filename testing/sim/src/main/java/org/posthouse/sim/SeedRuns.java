@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.LongFunction;
 
 /// Many seeds, on all cores; each in one thread.
 final class SeedRuns {
@@ -33,6 +34,9 @@ final class SeedRuns {
 
     private static final int SEVEN = 7;
 
+    /// From this seed on, every third has sites.
+    private static final long FIRST_WITH_SITES = 1000;
+
     private SeedRuns() {}
 
     /// The size of the cluster that a seed plays with.
@@ -41,6 +45,9 @@ final class SeedRuns {
     /// @param virtualServers likewise
     /// @param witness whether to have one in any case; else only where the seed chooses the nodes and has one
     static World.Size size(long seed, int nodes, int virtualServers, boolean witness) {
+        if (seed >= FIRST_WITH_SITES && seed % 3 == 0 && nodes <= 0 && virtualServers <= 0 && !witness) {
+            return SiteLayout.size(seed);
+        }
         int turn = (int) Math.floorMod(seed, (long) SEVEN);
         World.Size own = turn < WITH_WITNESS.size()
                 ? WITH_WITNESS.get(turn)
@@ -57,14 +64,19 @@ final class SeedRuns {
     /// @return the results, in order
     static List<Run.Result> play(
             long from, int seeds, int nodes, int virtualServers, boolean witness, long millis, Set<Mistake> mistakes) {
+        return play(from, seeds, seed -> size(seed, nodes, virtualServers, witness), millis, mistakes);
+    }
+
+    /// The same with the cluster of each seed given.
+    static List<Run.Result> play(
+            long from, int seeds, LongFunction<World.Size> sizes, long millis, Set<Mistake> mistakes) {
         List<Run.Result> results = new ArrayList<>();
         try (ExecutorService cores =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
             List<Future<Run.Result>> under = new ArrayList<>();
             for (long seed = from; seed < from + seeds; seed++) {
                 long one = seed;
-                under.add(cores.submit(() ->
-                        Run.play(one, size(one, nodes, virtualServers, witness), millis, mistakes, new Story(0))));
+                under.add(cores.submit(() -> Run.play(one, sizes.apply(one), millis, mistakes, new Story(0))));
             }
             for (Future<Run.Result> result : under) {
                 results.add(result.get());

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// `./posthouse sim`.
@@ -42,6 +43,11 @@ final class SimCommand implements Callable<Integer> {
     private boolean witness;
 
     @Option(
+            names = "--sites",
+            description = "With sites, in a layout that the seed chooses. Default: every third seed from 1000 on.")
+    private boolean sites;
+
+    @Option(
             names = "--seconds",
             defaultValue = "20",
             description = "For how long, by its own clock, each cluster is disturbed. Default: ${DEFAULT-VALUE}.")
@@ -57,6 +63,9 @@ final class SimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (sites && (nodes > 0 || virtualServers > 0 || witness)) {
+            throw new ParameterException(spec.commandLine(), "--sites chooses the nodes and virtual servers itself");
+        }
         Set<Mistake> made = mistakes.isEmpty() ? EnumSet.noneOf(Mistake.class) : EnumSet.copyOf(mistakes);
         return seed == null ? many(made) : one(made);
     }
@@ -76,12 +85,16 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private Run.Result play(long one, Set<Mistake> made, Story story) {
-        return Run.play(one, SeedRuns.size(one, nodes, virtualServers, witness), seconds * 1000L, made, story);
+        return Run.play(one, size(one), seconds * 1000L, made, story);
+    }
+
+    private World.Size size(long one) {
+        return sites ? SiteLayout.size(one) : SeedRuns.size(one, nodes, virtualServers, witness);
     }
 
     private int many(Set<Mistake> made) {
         long begun = System.nanoTime();
-        List<Run.Result> results = SeedRuns.play(from, seeds, nodes, virtualServers, witness, seconds * 1000L, made);
+        List<Run.Result> results = SeedRuns.play(from, seeds, this::size, seconds * 1000L, made);
         double took = (System.nanoTime() - begun) / 1e9;
         Tally all = new Tally();
         long simulated = 0;
@@ -139,6 +152,9 @@ final class SimCommand implements Callable<Integer> {
         }
         if (witness) {
             command.append(" --witness");
+        }
+        if (sites) {
+            command.append(" --sites");
         }
         made.forEach(mistake -> command.append(" --mistake ").append(mistake));
         return command.toString();

@@ -40,10 +40,13 @@ final class Spoiler {
                     && world.makes(Mistake.OVERLOOKS_OPENS)
                     && world.random.nextInt(OVERLOOKED_ONE_IN) == 0;
             if (!overlooked) {
-                events.add(
-                        event instanceof Event.Permitted permitted && world.makes(Mistake.HEIR_WITHOUT_ROOM)
-                                ? withoutRoom(image, permitted)
-                                : event);
+                SiteSpoiler.spoil(
+                                world,
+                                image,
+                                event instanceof Event.Permitted permitted && world.makes(Mistake.HEIR_WITHOUT_ROOM)
+                                        ? withoutRoom(image, permitted)
+                                        : event)
+                        .ifPresent(events::add);
             }
         }
         if (world.makes(Mistake.FAILS_BACK_UNASKED) && events.isEmpty()) {

@@ -19,7 +19,7 @@ final class World {
     /// When a simulation begins, in milliseconds since 1970: some morning.
     static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
-    private static final String WITNESS = "w1";
+    static final String WITNESS = "w1";
 
     final Timeline time = new Timeline();
     final SplittableRandom random;
@@ -33,6 +33,7 @@ final class World {
     final Images images;
     final Faults faults;
     final SharedFaults sharedFaults;
+    final SiteFaults siteFaults;
     final Clients clients;
     final Spoiler spoiler;
     /// The cluster as it was planned before any process started.
@@ -40,6 +41,9 @@ final class World {
     final List<Seat> firstMembers;
     /// Whether the cluster has a witness.
     final boolean witnessed;
+    /// Its sites, if it has any.
+    final Optional<SiteLayout> layout;
+
     /// What fails for good wherever it is brought online: `vs1/imap@n1`.
     final SortedSet<String> broken = new TreeSet<>();
     private final Set<Mistake> mistakes;
@@ -58,6 +62,8 @@ final class World {
         images = new Images(this);
         faults = new Faults(this);
         sharedFaults = new SharedFaults(this, faults);
+        layout = size.layout();
+        siteFaults = new SiteFaults(this);
         clients = new Clients(this);
         spoiler = new Spoiler(this);
         planned = SharedPlan.of(plan(size), size.shared());
@@ -73,7 +79,11 @@ final class World {
     ///
     /// @param witness whether it has a witness besides
     /// @param shared how many of the virtual servers are in shared mode: the first ones
-    record Size(int nodes, int virtualServers, boolean witness, int shared) {
+    record Size(int nodes, int virtualServers, boolean witness, int shared, Optional<SiteLayout> layout) {
+        Size(int nodes, int virtualServers, boolean witness, int shared) {
+            this(nodes, virtualServers, witness, shared, Optional.empty());
+        }
+
         Size(int nodes, int virtualServers) {
             this(nodes, virtualServers, false, 0);
         }
@@ -85,7 +95,8 @@ final class World {
         @Override
         public String toString() {
             return nodes + " nodes" + (witness ? " and a witness" : "") + ", " + virtualServers + " virtual servers"
-                    + (shared > 0 ? ", " + shared + " of them shared" : "");
+                    + (shared > 0 ? ", " + shared + " of them shared" : "")
+                    + layout.map(sites -> ", " + sites).orElse("");
         }
     }
 

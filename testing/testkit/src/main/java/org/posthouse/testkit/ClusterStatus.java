@@ -16,7 +16,8 @@ public record ClusterStatus(
         List<VirtualServer> virtualServers,
         List<FrontEnd> frontEnds,
         List<Event> events,
-        List<Trouble> troubles) {
+        List<Trouble> troubles,
+        List<Site> sites) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// Null lists become empty ones: a status taken while nodes are dead may lack any part.
@@ -26,7 +27,16 @@ public record ClusterStatus(
         frontEnds = orEmpty(frontEnds);
         events = orEmpty(events);
         troubles = orEmpty(troubles);
+        sites = orEmpty(sites);
     }
+
+    /// A site, and for a far copy what it holds.
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Site(String name, boolean survivesLoss, List<Copy> copies) {}
+
+    /// The far copy of one virtual server.
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Copy(String state, long lagSeconds) {}
 
     /// Something that is wrong.
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -1,6 +1,5 @@
 package org.posthouse.testkit;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// A cluster as on machines of its own, each a network namespace on one bridge: made by `cluster create`, grown by
 /// `node admit` and `node join`, each machine with its folder. Two front ends run beside them, on the loopback, or any
@@ -194,10 +192,7 @@ public final class MachineCluster extends RunningCluster {
         startNode("n1");
         var _ = await("the first node is up", READY_LIMIT, ClusterStatus::online);
         for (String name : names.subList(1, names.size())) {
-            join(name);
-            startNode(name);
-            var _ = await(name + " takes part", READY_LIMIT, status -> status.nodes().stream()
-                    .anyMatch(node -> node.name().equals(name) && node.up()));
+            addNode(name);
         }
         for (int k = 1; k <= virtualServers; k++) {
             for (int user = 0; user < USERS_EACH; user++) {
@@ -237,8 +232,17 @@ public final class MachineCluster extends RunningCluster {
         }
     }
 
-    private void join(String node) throws IOException {
-        String token = admit("node", node);
+    /// Admits a node with these options, starts it, and waits until it takes part.
+    public void addNode(String name, String... options) throws IOException {
+        network.connect(name);
+        join(name, options);
+        startNode(name);
+        var _ = await(name + " takes part", READY_LIMIT, status -> status.nodes().stream()
+                .anyMatch(node -> node.name().equals(name) && node.up()));
+    }
+
+    private void join(String node, String... options) throws IOException {
+        String token = admit("node", node, options);
         var _ = run(
                 COMMAND_LIMIT,
                 List.of("node", "join", token, "--dir", machine(node).toString(), "--address", network.address(node)));
@@ -313,9 +317,11 @@ public final class MachineCluster extends RunningCluster {
     }
 
     /// Has a newcomer admitted, and returns its token; the command ends when the token was used.
-    private String admit(String kind, String name) throws IOException {
-        List<String> line =
-                List.of(kind, "admit", name, "--dir", operatorFolder().toString(), "--at", network.ownAddress());
+    private String admit(String kind, String name, String... options) throws IOException {
+        List<String> line = new ArrayList<>(
+                List.of(kind, "admit", name, "--dir", operatorFolder().toString()));
+        line.addAll(List.of("--at", network.ownAddress()));
+        line.addAll(List.of(options));
         Optional<Supplier<String>> inside = begin(line);
         Path output = log(folder.resolve("admit-" + name));
         if (inside.isEmpty()) {
@@ -504,12 +510,6 @@ public final class MachineCluster extends RunningCluster {
         var _ = command("cluster", "operator", "--from-ca", authority.toString());
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.toList();
-        }
-    }
-
     /// Waits until a node has ended by itself; false if it goes on.
     public boolean ended(String node, Duration limit) {
         return Processes.ended(running.get(node), limit);
@@ -553,6 +553,11 @@ public final class MachineCluster extends RunningCluster {
         return doors(25);
     }
 
+    /// From now on clients use only this front end, which has a machine of its own.
+    public void useOnly(String frontEnd) {
+        doors.removeIf(door -> !door.address().equals(network.address(frontEnd)));
+    }
+
     /// Where IMAP is spoken, for each front end in the order in which they were added.
     public List<InetSocketAddress> imapDoors() {
         return doors(143);
@@ -582,13 +587,5 @@ public final class MachineCluster extends RunningCluster {
             running.values().forEach(OwnClock::cleanUpAfter);
         }
         network.remove();
-    }
-
-    private static void quietly(Closeable step) {
-        try {
-            step.close();
-        } catch (IOException e) {
-            System.err.println("machines: " + e.getMessage());
-        }
     }
 }

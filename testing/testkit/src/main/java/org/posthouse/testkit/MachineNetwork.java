@@ -21,6 +21,7 @@ final class MachineNetwork {
 
     private final OwnBridge bridge;
     private final List<String> machines = new ArrayList<>();
+    private final List<String> uplinks = new ArrayList<>();
 
     MachineNetwork() throws IOException {
         bridge = OwnBridge.add("ph", NETWORKS);
@@ -39,6 +40,21 @@ final class MachineNetwork {
         var _ = ip("-n", namespace, "addr", "add", address(machine) + "/24", "dev", "eth0");
         var _ = ip("-n", namespace, "link", "set", "eth0", "up");
         var _ = ip("-n", namespace, "link", "set", "lo", "up");
+    }
+
+    /// Adds a second switch with a cable to the first; returns the cable's port on the first.
+    String addSite() throws IOException {
+        String uplink = bridge.name() + "u" + uplinks.size();
+        var _ = ip("link", "add", siteBridge(uplink), "up", "type", "bridge");
+        uplinks.add(uplink);
+        var _ = ip("link", "add", uplink, "type", "veth", "peer", "name", uplink + "p");
+        var _ = ip("link", "set", uplink + "p", "master", siteBridge(uplink), "up");
+        var _ = ip("link", "set", uplink, "master", bridge.name(), "up");
+        return uplink;
+    }
+
+    static String siteBridge(String uplink) {
+        return uplink + "s";
     }
 
     boolean has(String machine) {
@@ -106,6 +122,11 @@ final class MachineNetwork {
     /// Takes the namespaces and the bridge away. The ports first: with their namespaces they would go only some time
     /// later, when the next network may want their names.
     void remove() {
+        for (String uplink : uplinks) {
+            removeDelayBridge(uplink);
+            quietly("link", "delete", uplink);
+            quietly("link", "delete", siteBridge(uplink));
+        }
         machines.forEach(machine -> removeDelayBridge(port(machine)));
         machines.forEach(machine -> quietly("link", "delete", port(machine)));
         machines.forEach(machine -> quietly("netns", "delete", namespace(machine)));

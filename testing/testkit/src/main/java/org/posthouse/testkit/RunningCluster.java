@@ -1,5 +1,6 @@
 package org.posthouse.testkit;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -326,6 +327,20 @@ public abstract class RunningCluster implements AutoCloseable {
         } catch (NoSuchFileException _) {
             // A file that a process deleted as its last act is as good as deleted here.
             return;
+        }
+    }
+
+    static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+
+    static void quietly(Closeable step) {
+        try {
+            step.close();
+        } catch (IOException e) {
+            System.err.println("machines: " + e.getMessage());
         }
     }
 }

@@ -17,6 +17,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.ClusterFacts.PathFacts;
@@ -69,6 +70,11 @@ public final class FactsGatherer {
             nodes.add(node(image, node, Optional.ofNullable(machines.get(node.name())), names));
             read(node.name(), NodeTest.PATHS, PathFacts[].class).ifPresent(all -> paths.addAll(List.of(all)));
         }
+        List<ClusterFacts.FrontEndFacts> allFrontEnds = frontEnds(frontEnds, machines, names);
+        List<String> up = allFrontEnds.stream()
+                .filter(ClusterFacts.FrontEndFacts::up)
+                .map(ClusterFacts.FrontEndFacts::name)
+                .toList();
         return new ClusterFacts(
                 image.name(),
                 false,
@@ -76,13 +82,14 @@ public final class FactsGatherer {
                 service(image, machines),
                 Optional.empty(),
                 nodes,
-                Optional.of(frontEnds(frontEnds, machines, names)),
+                Optional.of(allFrontEnds),
                 List.of(),
                 image.virtualServers().values().stream()
                         .map(server -> server(server, machines))
                         .toList(),
                 paths,
-                mail(image));
+                mail(image),
+                SiteSurvival.of(image, up));
     }
 
     /// What several nodes have found alike is there once.

@@ -1,5 +1,6 @@
 package org.posthouse.cluster.change;
 
+import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Outsider;
@@ -35,6 +36,9 @@ public sealed interface AccessEvent extends Event.Family {
                     case OutsiderAdmitted e -> new Outsider(e.peer(), e.fingerprint(), at);
                     case OutsiderEvicted e -> new Outsider(e.peer(), "", at);
                 };
-        return image.certificates(image.certificates().noting(now));
+        ClusterImage noted = image.certificates(image.certificates().noting(now));
+        return this instanceof OutsiderEvicted(String peer) && peer.startsWith(Outsider.FRONT_END)
+                ? noted.frontEnds(noted.frontEnds().inSite(List.of(peer.substring(Outsider.FRONT_END.length())), ""))
+                : noted;
     }
 }

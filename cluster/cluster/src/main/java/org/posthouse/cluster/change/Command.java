@@ -31,6 +31,7 @@ public sealed interface Command {
                     UserImportCommand,
                     RestoreCommand,
                     ScanCommand,
+                    SetSite,
                     UpdateRegistry {
         /// As [Command#origin].
         Origin givenBy();
@@ -183,14 +184,31 @@ public sealed interface Command {
     /// @param host where its ports are bound
     /// @param hardware what it runs on; `""` if not known
     /// @param witness whether it is to vote and keep a log only: see [Witness]
+    /// @param site `""` for none
+    /// @param farCopy whether that is a new site which only keeps a copy
     record AddNode(
             String node,
             String host,
             int replicationPort,
             int linkPort,
             String hardware,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness)
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String site,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean farCopy)
             implements OfNode {
+        public AddNode {
+            site = site == null ? "" : site;
+        }
+
+        /// One without a site.
+        public AddNode(String node, String host, int replicationPort, int linkPort, String hardware, boolean witness) {
+            this(node, host, replicationPort, linkPort, hardware, witness, "", false);
+        }
+
+        /// The same in a site.
+        public AddNode inSite(String name, boolean far) {
+            return new AddNode(node, host, replicationPort, linkPort, hardware, witness, name, far);
+        }
 
         /// One that can host something.
         public AddNode(String node, String host, int replicationPort, int linkPort, String hardware) {

@@ -41,7 +41,8 @@ public sealed interface Event {
                     PublicAddressEvent,
                     RegistryUpdated,
                     RestoreEvent,
-                    ScanEvent {
+                    ScanEvent,
+                    SiteSet {
         /// As [Event#needsLevel].
         int level();
 
@@ -420,7 +421,7 @@ public sealed interface Event {
             case StateChanged _, GroupDeleted _, GroupRenamed _, GroupWanted _, GroupPolicySet _ -> List.of();
             case FailoverCounted _, FailoversForgotten _, OfDisk _, OfDirectory _, OfFrontEnd _ -> List.of();
             case AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _, MailPropertySet _ -> List.of();
-            case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _ -> List.of();
+            case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _, SiteSet _ -> List.of();
             case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _ -> List.of();
         };
     }

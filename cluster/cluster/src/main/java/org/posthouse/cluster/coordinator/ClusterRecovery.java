@@ -11,6 +11,7 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.RoomPolicy;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Change;
@@ -61,8 +62,24 @@ public final class ClusterRecovery {
             // The one node that is left can read it.
             events.add(new Event.FeatureLevelRaised(recovered.needsLevel()));
         }
+        if (image.nodes().get(recovered.node()).farCopy()) {
+            events.addAll(roomForAll(image));
+        }
         events.add(recovered);
         return new Change(image.version(), now, events);
+    }
+
+    /// A far copy is there to serve everybody at once.
+    private static List<Event> roomForAll(ClusterImage image) {
+        int all = image.virtualServers().size();
+        RoomPolicy room = new RoomPolicy(Math.max(1, all));
+        return image.virtualServers().values().stream()
+                .filter(server -> server.policy().room().limit() < all)
+                .<Event>map(server -> new Event.GroupPolicySet(
+                        server.name(),
+                        server.policy().with(room),
+                        "room is now " + room.text() + ", for the switch to the far copy"))
+                .toList();
     }
 
     public static ClusterImage apply(ClusterImage image, Event.Recovered e, long at) {
@@ -71,7 +88,9 @@ public final class ClusterRecovery {
         for (int held : e.held().values()) {
             newest = Math.max(newest, held);
         }
-        node = node.incarnations(node.incarnation(), newest, e.incarnation()).on(NodeDuty.ACTIVE);
+        node = node.incarnations(node.incarnation(), newest, e.incarnation())
+                .on(NodeDuty.ACTIVE)
+                .inSite(node.site(), false);
         SortedMap<String, Node> nodes = new TreeMap<>();
         nodes.put(node.name(), node);
         SortedMap<String, VirtualServer> servers = new TreeMap<>();

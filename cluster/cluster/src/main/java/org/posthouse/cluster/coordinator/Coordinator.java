@@ -15,6 +15,7 @@ import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.PublicAddresses;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceTypes;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command;
@@ -161,6 +162,8 @@ public final class Coordinator {
         FailoverPlanner.plan(draft);
         OwnerPlanner.plan(draft);
         ReplicaPlanner.replenish(draft);
+        SitePlanner.plan(draft);
+        FarCopyPlanner.plan(draft);
         SeatPlanner.plan(draft);
         AddressPlanner.plan(draft);
         RemovedUsers.plan(draft);
@@ -274,6 +277,9 @@ public final class Coordinator {
         }
         if (target.witness()) {
             return refused(Witness.refusal(image, target.name(), "take over " + server.name()));
+        }
+        if (target.farCopy()) {
+            return refused(SiteSpread.refusal(target, "take over " + server.name()));
         }
         if (server.permission().owner().equals(target.name())) {
             return unchanged(server.name() + " is on " + target.name() + " already");

@@ -18,6 +18,7 @@ import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
+import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -78,7 +79,7 @@ public final class DirectoryBatch {
                     case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;
                     case AccessCommand _, AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> OTHER;
                     case PublicAddressCommand _, RestoreCommand _, ScanCommand _, UpdateRegistry _ -> OTHER;
-                    case UserImportCommand _ -> OTHER;
+                    case SetSite _, UserImportCommand _ -> OTHER;
                 };
         decision.events().forEach(this::note);
         return decision.reply().accepted() ? "" : decision.reply().message();

@@ -46,6 +46,10 @@ public final class FailoverPlanner {
                             next,
                             "node " + owner + " is "
                                     + draft.image().nodes().get(owner).duty().text())));
+        } else if (draft.image().nodes().get(owner).farCopy()) {
+            OwnerPlanner.taker(draft, server, _ -> true)
+                    .ifPresent(next -> draft.add(
+                            new Event.MoveStarted(server.name(), next, "node " + owner + " is in a far copy")));
         } else if (server.shared().isEmpty() && !Disks.well(draft.image(), owner)) {
             OwnerPlanner.taker(draft, server, Disks.clear(draft))
                     .ifPresent(next -> draft.add(new Event.MoveStarted(

@@ -13,6 +13,7 @@ import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command;
@@ -167,6 +168,9 @@ final class GroupCreation {
         }
         if (node.witness()) {
             return Optional.of(Witness.refusal(image, name, "own a virtual server"));
+        }
+        if (node.farCopy()) {
+            return Optional.of(SiteSpread.refusal(node, "own a virtual server"));
         }
         if (!node.takes()) {
             return Optional.of("node " + name + " is " + node.duty().text());

@@ -46,7 +46,9 @@ final class MembershipDecisions {
                 List.of(),
                 command.witness(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                "",
+                false);
         Node there = image.nodes().get(name);
         if (there != null) {
             return there.sameAddress(added) && there.witness() == added.witness()
@@ -54,11 +56,15 @@ final class MembershipDecisions {
                     : Coordinator.refused("there is a node " + name + " already, at " + there.address()
                             + "; evict it first, or choose another name");
         }
-        return wrong(image, added).map(Coordinator::refused).orElseGet(() -> admit(image, added));
+        return wrong(image, added)
+                .or(() -> SiteDecisions.wrongForNewNode(image, command.site(), command.farCopy(), command.witness()))
+                .map(Coordinator::refused)
+                .orElseGet(() -> admit(image, added, command));
     }
 
-    private static Decision admit(ClusterImage image, Node added) {
+    private static Decision admit(ClusterImage image, Node added, Command.AddNode command) {
         List<Event> events = new ArrayList<>(List.of(new Event.NodeAdded(added)));
+        SiteDecisions.ofNewNode(image, command).ifPresent(events::add);
         if (!added.witness()) {
             events.addAll(ResourceOwners.joined(image, added.name()));
         }
@@ -113,7 +119,7 @@ final class MembershipDecisions {
                 return Coordinator.refused(other.name() + " is being evicted; one at a time");
             }
         }
-        if (node.stays()) {
+        if (node.counts()) {
             Optional<String> needed = needed(image, node);
             if (needed.isPresent()) {
                 return Coordinator.refused(needed.get());

@@ -126,11 +126,12 @@ final class OwnerPlanner {
         return successors(draft, server).findFirst();
     }
 
-    private static Stream<String> successors(Draft draft, VirtualServer server) {
+    static Stream<String> successors(Draft draft, VirtualServer server) {
         return Placement.order(draft.image(), server)
                 .filter(node -> !node.equals(server.permission().owner()))
                 .filter(node -> canTakeOver(draft.image(), draft.facts, server, node))
-                .filter(draft.facts::justHeard);
+                .filter(draft.facts::justHeard)
+                .sorted(SitePlanner.bestHeirFirst(draft.image(), server));
     }
 
     /// Nodes that could take the virtual server if they had a replica.
@@ -140,7 +141,8 @@ final class OwnerPlanner {
                 .filter(node -> draft.image().nodes().get(node).up())
                 .filter(draft.facts::justHeard)
                 .filter(node -> !holds(draft.image(), draft.facts, server, node))
-                .filter(node -> mayTake(draft.image(), server, node));
+                .filter(node -> mayTake(draft.image(), server, node))
+                .sorted(SitePlanner.bestHeirFirst(draft.image(), server));
     }
 
     private static void planHeir(Draft draft, String name) {
@@ -187,6 +189,9 @@ final class OwnerPlanner {
     static String whyNot(ClusterImage image, VirtualServer server, String node) {
         if (!server.allows(node)) {
             return node + " is no possible owner";
+        }
+        if (image.nodes().get(node).farCopy()) {
+            return node + " is in a far copy";
         }
         if (!image.nodes().get(node).takes()) {
             return node + " is " + image.nodes().get(node).duty().text();

@@ -3,19 +3,23 @@ package org.posthouse.cluster.coordinator;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 
 /// In which order nodes are asked to take something.
 final class Placement {
     private Placement() {}
 
-    /// Those with a disk that is not well come last. Possible owners in preferred order; the others after them, first
-    /// those on hardware that holds no replica yet, then those with fewest replicas, then by name.
+    /// Those with a disk that is not well come last, and sites with fewer voters first. Then possible owners in
+    /// preferred order; the others after them, first those on hardware that holds no replica yet, then those with
+    /// fewest replicas, then by name.
     static Stream<String> order(ClusterImage image, VirtualServer server) {
+        boolean spread = SiteSpread.active(image);
         Comparator<String> wellFirst = Comparator.comparing(node -> !Disks.well(image, node));
         return image.nodes().keySet().stream()
                 .filter(server::allows)
                 .sorted(wellFirst
+                        .thenComparing(node -> spread ? votersBeside(image, server, node) : 0)
                         .thenComparing(server.policy()::rank)
                         .thenComparing(node -> sharesHardware(image, server, node))
                         .thenComparing(node -> load(image, node))
@@ -40,5 +44,15 @@ final class Placement {
                         .filter(replica -> !replica.node().equals(node))
                         .anyMatch(replica ->
                                 image.nodes().get(replica.node()).hardware().equals(hardware));
+    }
+
+    /// How many other voters in a node's site are there to stay.
+    private static long votersBeside(ClusterImage image, VirtualServer server, String node) {
+        return server.replicas().voters().stream()
+                .filter(voter -> !voter.lost() && !voter.node().equals(node))
+                .map(voter -> image.nodes().get(voter.node()))
+                .filter(other -> other.up() && other.counts() && other.disk().isEmpty())
+                .filter(other -> other.site().equals(SiteSpread.of(image, node)))
+                .count();
     }
 }

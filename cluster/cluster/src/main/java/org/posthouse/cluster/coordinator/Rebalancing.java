@@ -12,6 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 
@@ -160,7 +161,8 @@ public final class Rebalancing {
                 .forEach(server -> holders.put(
                         server.name(),
                         new ArrayList<>(server.replicas().replicas().stream()
-                                .filter(replica -> !Witness.is(image, replica))
+                                .filter(replica ->
+                                        !Witness.is(image, replica) && replica.role() != Replica.Role.LISTENER)
                                 .map(Replica::node)
                                 .toList())));
         for (Optional<Step> next = levelReplicas(image, holders);
@@ -189,7 +191,8 @@ public final class Rebalancing {
                             && !nodes.contains(to)
                             && spare(image, server, from)
                             && server.allows(to)
-                            && !sharesHardware(image, nodes, from, to)) {
+                            && !sharesHardware(image, nodes, from, to)
+                            && SiteSpread.compareMove(image, nodes, from, to) <= 0) {
                         return Optional.of(new ReplicaStep(
                                 server.name(),
                                 from,

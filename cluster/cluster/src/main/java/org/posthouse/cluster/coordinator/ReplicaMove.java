@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command;
@@ -25,6 +26,7 @@ final class ReplicaMove {
                 : changing(server)
                         .or(() -> wrongFrom(image, server, command.from()))
                         .or(() -> wrongTo(image, server, command.to()))
+                        .or(() -> crowds(image, server, command))
                         .or(() -> notNow(image, server, command));
         if (wrong.isPresent()) {
             return Coordinator.refused(wrong.get());
@@ -75,6 +77,9 @@ final class ReplicaMove {
         if (node == null) {
             return Optional.of(NameChecks.noNode(image, to));
         }
+        if (node.farCopy()) {
+            return Optional.of(SiteSpread.refusal(node, "hold a voting replica"));
+        }
         if (server.replicas().on(to)) {
             return Optional.of(to + " holds a replica of " + server.name() + " already");
         }
@@ -91,6 +96,13 @@ final class ReplicaMove {
         return server.allows(to)
                 ? Optional.empty()
                 : Optional.of(to + " is not a possible owner of " + server.name() + ": " + server.ownersText());
+    }
+
+    private static Optional<String> crowds(ClusterImage image, VirtualServer server, Command.MoveReplica command) {
+        return SiteSpread.compareMove(image, server.replicas().votingNodes(), command.from(), command.to()) > 0
+                ? Optional.of("site " + SiteSpread.of(image, command.to()) + " has a replica of " + server.name()
+                        + " already, and replicas are kept apart; choose a node in another site")
+                : Optional.empty();
     }
 
     /// The replica that goes counts for nothing soon: all others must be there.

@@ -12,6 +12,7 @@ import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaChange;
 import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.Tries;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
@@ -79,6 +80,10 @@ public final class ReplicaPlanner {
             }
             return;
         }
+        if (isFarCopy(group, added) && FarCopyPlanner.mustYield(draft, draft.virtualServer(group))) {
+            draft.add(new Event.ReplicaChangeAbandoned(group, "the far copy waits for a move or a repair"));
+            return;
+        }
         boolean begun =
                 draft.facts.membership(group, added.node(), added.incarnation()).isPresent();
         if (!begun && avoided(draft, group, added)) {
@@ -87,7 +92,7 @@ public final class ReplicaPlanner {
             return;
         }
         Optional<Replica> needed = change.removed().stream()
-                .filter(old -> neededAgain(draft, group, old) || recovered(draft, group, change, old))
+                .filter(old -> neededAgain(draft, group, change, old) || recovered(draft, group, change, old))
                 .findFirst();
         if (needed.isPresent()) {
             draft.add(new Event.ReplicaChangeAbandoned(
@@ -112,10 +117,15 @@ public final class ReplicaPlanner {
         }
     }
 
+    private static boolean isFarCopy(String group, Replica replica) {
+        return !group.equals(ClusterImage.CLUSTER_GROUP) && replica.role() == Replica.Role.LISTENER;
+    }
+
     /// Where a replica can be made that was to be on a disk which is not well.
     private static Optional<String> betterPlace(Draft draft, String group, Replica planned) {
         VirtualServer server = draft.virtualServer(group);
         boolean stays = server == null
+                || !planned.votes()
                 || Disks.well(draft.image(), planned.node())
                 || draft.image().nodes().get(planned.node()).witness();
         return stays ? Optional.empty() : newcomer(draft, server).filter(next -> Disks.well(draft.image(), next));
@@ -219,7 +229,7 @@ public final class ReplicaPlanner {
     }
 
     /// Whether a replica that was to be replaced is its owner's or heir's again, alive. In a move the heir has to go.
-    private static boolean neededAgain(Draft draft, String group, Replica old) {
+    private static boolean neededAgain(Draft draft, String group, ReplicaChange change, Replica old) {
         VirtualServer server = draft.virtualServer(group);
         if (server == null || !Quorum.lives(draft.image(), draft.facts, group, old)) {
             return false;
@@ -229,6 +239,7 @@ public final class ReplicaPlanner {
         }
         boolean heir = server.permission().heir().filter(old.node()::equals).isPresent();
         return heir
+                && !SitePlanner.planned(change)
                 && server.move().isEmpty()
                 && Disks.well(draft.image(), old.node())
                 && OwnerPlanner.canTakeOver(draft.image(), draft.facts, server, old.node());
@@ -277,7 +288,7 @@ public final class ReplicaPlanner {
             boolean lost = cluster
                     ? node.clusterIncarnation() > old.incarnation()
                     : old.lost() || node.incarnation() > old.incarnation();
-            if (node.up() && lost) {
+            if (node.up() && lost && !isFarCopy(group, old)) {
                 String reason = "node " + node.name() + " has lost it";
                 // What a disk has lost that is not well had better be elsewhere.
                 Optional<String> other = betterPlace(draft, group, old);
@@ -291,14 +302,16 @@ public final class ReplicaPlanner {
         return false;
     }
 
-    /// A node that leaves gives its replicas to others; where there are too few, they go without successor.
+    /// A node that leaves, or has become a far copy, gives its voting replicas to others; where there are too few,
+    /// they go without successor.
     private static boolean vacate(Draft draft, VirtualServer server) {
-        for (Replica replica : server.replicas().replicas()) {
+        for (Replica replica : server.replicas().voters()) {
             Node node = draft.image().nodes().get(replica.node());
-            if (node.duty() != NodeDuty.EVICTING || server.permission().owner().equals(node.name())) {
+            if ((node.duty() != NodeDuty.EVICTING && !node.farCopy())
+                    || server.permission().owner().equals(node.name())) {
                 continue;
             }
-            String reason = "node " + node.name() + " leaves the cluster";
+            String reason = "node " + node.name() + (node.farCopy() ? " is in a far copy" : " leaves the cluster");
             Optional<String> newcomer = newcomer(draft, server).or(() -> freeWitness(draft, server, List.of(replica)));
             if (newcomer.isPresent()) {
                 return start(draft, server.name(), voter(draft, newcomer.get()), Optional.of(replica), reason);
@@ -325,7 +338,16 @@ public final class ReplicaPlanner {
         if (full.size() >= wanted || waits) {
             return false;
         }
+        // With mail in three sites, the witness stays until the third can take its vote.
         return newcomer(draft, server)
+                .filter(node -> witness.isEmpty()
+                        || SiteSpread.withMail(draft.image()) < Quorum.REPLICAS
+                        || SiteSpread.compareMove(
+                                        draft.image(),
+                                        server.replicas().votingNodes(),
+                                        witness.get().node(),
+                                        node)
+                                <= 0)
                 .filter(node -> start(
                         draft, server.name(), voter(draft, node), witness, "it has fewer than " + wanted + " replicas"))
                 .isPresent();
@@ -357,8 +379,7 @@ public final class ReplicaPlanner {
                     .filter(trouble ->
                             draft.now - trouble.since() >= patience && draft.facts.failed(server.name(), replica))
                     .isPresent();
-            boolean forLong = outOfService || (node.state() == NodeState.DOWN && draft.now - node.since() >= patience);
-            if (forLong || node.state() == NodeState.LOST) {
+            if (outOfService || overdue(draft, server, node)) {
                 Optional<String> newcomer = newcomer(draft, server);
                 if (newcomer.isPresent()) {
                     start(
@@ -368,11 +389,20 @@ public final class ReplicaPlanner {
                             Optional.of(replica),
                             outOfService
                                     ? "the disk of node " + node.name() + " has kept it out of service for long"
-                                    : forLong ? downForLong(node.name()) : "node " + node.name() + " was written off");
+                                    : node.state() == NodeState.DOWN
+                                            ? downForLong(node.name())
+                                            : "node " + node.name() + " was written off");
                 }
                 return;
             }
         }
+    }
+
+    /// Whether a node is no longer waited for.
+    static boolean overdue(Draft draft, VirtualServer server, Node node) {
+        return node.state() == NodeState.LOST
+                || (node.state() == NodeState.DOWN
+                        && draft.now - node.since() >= server.policy().replacesLostAfterMillis());
     }
 
     private static Optional<String> newcomer(Draft draft, VirtualServer server) {
@@ -388,7 +418,7 @@ public final class ReplicaPlanner {
                 .findFirst();
     }
 
-    private static Replica voter(Draft draft, String node) {
+    static Replica voter(Draft draft, String node) {
         return new Replica(node, draft.image().nodes().get(node).newestIncarnation() + 1, Replica.Role.VOTER);
     }
 
@@ -407,7 +437,7 @@ public final class ReplicaPlanner {
         int wanted = Quorum.voters(draft.image());
         Optional<Replica> removed = own;
         if (removed.isEmpty() && server.replicas().voters().size() >= wanted) {
-            removed = replaceable(draft, server);
+            removed = replaceable(draft, server, node);
             if (removed.isEmpty()) {
                 return false;
             }
@@ -416,8 +446,9 @@ public final class ReplicaPlanner {
     }
 
     /// The replica that can best be spared: one whose node leaves, else a lost one, else one on a disk that is not
-    /// well, else the witness', else the third; of several, that of the node with most replicas.
-    private static Optional<Replica> replaceable(Draft draft, VirtualServer server) {
+    /// well, else one in the newcomer's site, else the witness', else the third; of several, that of the node with
+    /// most replicas.
+    private static Optional<Replica> replaceable(Draft draft, VirtualServer server, String newcomer) {
         ClusterImage image = draft.image();
         boolean ownerAble = OwnerPlanner.ownerAble(image, draft.facts, server);
         Optional<String> heir = server.permission()
@@ -434,10 +465,12 @@ public final class ReplicaPlanner {
             }
         }
         Comparator<Replica> leavingFirst = Comparator.comparing(
-                replica -> image.nodes().get(replica.node()).stays());
+                replica -> image.nodes().get(replica.node()).counts());
         Comparator<Replica> livingLast =
                 Comparator.comparing(replica -> Quorum.lives(image, draft.facts, server.name(), replica));
         Comparator<Replica> diskWellLast = Comparator.comparing(replica -> Disks.well(image, replica.node()));
+        Comparator<Replica> crowdedFirst = Comparator.comparing(
+                replica -> SiteSpread.compareMove(image, server.replicas().votingNodes(), replica.node(), newcomer));
         Comparator<Replica> witnessFirst = Comparator.comparing(replica -> !Witness.is(image, replica));
         // In a move the old heir stays as the third replica rather than leave altogether, where there is a choice.
         Comparator<Replica> heirLast = Comparator.comparing(replica ->
@@ -447,6 +480,7 @@ public final class ReplicaPlanner {
                 .min(leavingFirst
                         .thenComparing(livingLast)
                         .thenComparing(diskWellLast)
+                        .thenComparing(crowdedFirst)
                         .thenComparing(witnessFirst)
                         .thenComparing(server.move().isPresent() ? heirLast : fullestFirst)
                         .thenComparing(fullestFirst)

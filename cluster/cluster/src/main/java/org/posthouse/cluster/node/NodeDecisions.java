@@ -229,13 +229,14 @@ public final class NodeDecisions {
         return Optional.empty();
     }
 
-    /// A coordinator whose node leaves, or whose vote has been given to another while it was away, hands over to one
-    /// that stays: a leader cannot take itself out of its group.
+    /// A coordinator whose node leaves or has become a far copy, or whose vote has been given to another while it was
+    /// away, hands over to one that stays: a leader cannot take itself out of its group.
     private static Optional<Duty> coordinate(ClusterImage image, Local local, LocalGroup state) {
         ReplicaSet set = image.clusterGroup();
         Node self = image.nodes().get(local.node());
         boolean stays = self != null
                 && self.duty() != NodeDuty.EVICTING
+                && !self.farCopy()
                 && set.of(local.node(), state.incarnation()).isPresent();
         if (!stays) {
             List<String> others = state.members().stream()

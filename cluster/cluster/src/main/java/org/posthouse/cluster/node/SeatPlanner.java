@@ -1,5 +1,6 @@
 package org.posthouse.cluster.node;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Draft;
 import org.posthouse.cluster.coordinator.Facts;
@@ -33,7 +35,7 @@ public final class SeatPlanner {
     public static void plan(Draft draft) {
         ReplicaSet set = draft.image().clusterGroup();
         if (set.change().isEmpty() && Quorum.held(draft.image(), draft.facts, GROUP)) {
-            boolean planned = takeIn(draft, set) || unseat(draft, set) || vote(draft, set);
+            boolean planned = takeIn(draft, set) || unseat(draft, set) || vote(draft, set) || spread(draft, set);
             if (!planned) {
                 farewell(draft);
             }
@@ -56,20 +58,21 @@ public final class SeatPlanner {
         return false;
     }
 
-    /// A node that leaves gives its vote to one that follows without; where there is none, another gives its vote up
-    /// with it, so that their number stays odd.
+    /// A node that leaves, or has become a far copy, gives its vote to one that follows without; where there is none,
+    /// another gives its vote up with it, so that their number stays odd.
     private static boolean unseat(Draft draft, ReplicaSet set) {
         for (Replica seat : set.replicas()) {
             Node node = draft.image().nodes().get(seat.node());
             // The coordinator hands over first (NodeDecisions): it cannot take itself out.
-            if (node.duty() != NodeDuty.EVICTING || holdsOrOwns(draft.image(), node.name()) || leads(draft, seat)) {
+            boolean leaves = node.duty() == NodeDuty.EVICTING && !holdsOrOwns(draft.image(), node.name());
+            if (!(leaves || (node.farCopy() && seat.votes())) || leads(draft, seat)) {
                 continue;
             }
-            String reason = "node " + node.name() + " leaves the cluster";
+            String reason = "node " + node.name() + (leaves ? " leaves the cluster" : " is in a far copy");
             if (!seat.votes()) {
                 return swap(draft, set, List.of(), List.of(seat), reason);
             }
-            List<Replica> ready = ready(draft, set);
+            List<Replica> ready = ready(draft, set, List.of(seat));
             if (!ready.isEmpty()) {
                 return swap(draft, set, List.of(voting(ready.getFirst())), List.of(seat), reason);
             }
@@ -81,15 +84,19 @@ public final class SeatPlanner {
         return false;
     }
 
-    /// The voter that can best do without its vote: one that is down, else one whose node owns little.
+    /// The voter that can best do without its vote: one in a far copy, else one that is down, else one in a site
+    /// with many, else one whose node owns little.
     private static Optional<Replica> withdrawable(Draft draft, ReplicaSet set, Replica besides) {
+        Comparator<Replica> farFirst = Comparator.comparing(
+                voter -> !draft.image().nodes().get(voter.node()).farCopy());
         Comparator<Replica> deadFirst =
                 Comparator.comparing(voter -> Quorum.lives(draft.image(), draft.facts, GROUP, voter));
         Comparator<Replica> idleFirst = Comparator.comparing(
                 voter -> draft.image().ownedBy(voter.node()).size());
         return set.voters().stream()
                 .filter(voter -> !voter.equals(besides) && !leads(draft, voter))
-                .min(deadFirst
+                .min(farFirst.thenComparing(deadFirst)
+                        .thenComparing(voter -> -neighbours(draft, set.voters(), voter, List.of(besides)))
                         .thenComparing(idleFirst)
                         .thenComparing(Comparator.comparing(Replica::node).reversed()));
     }
@@ -111,7 +118,7 @@ public final class SeatPlanner {
                     return forLong || node.state() == NodeState.LOST;
                 })
                 .toList();
-        List<Replica> ready = ready(draft, set).stream()
+        List<Replica> ready = ready(draft, set, lost).stream()
                 .filter(follower -> steady(draft, follower))
                 .toList();
         if (!lost.isEmpty() && !ready.isEmpty()) {
@@ -124,11 +131,11 @@ public final class SeatPlanner {
                     "node " + out.node() + " is down, so its vote moves");
         }
         int voters = set.voters().size();
-        int wanted = Quorum.clusterVoters(Quorum.members(draft.image()));
-        if (voters + 2 <= wanted && ready.size() >= 2) {
-            List<Replica> voting =
-                    ready.stream().limit(2).map(SeatPlanner::voting).toList();
-            return swap(draft, set, voting, List.of(), "there are nodes enough for " + (voters + 2) + " votes");
+        if (voters + 2 <= votesWanted(draft) && ready.size() >= 2) {
+            List<Replica> voting = twoMore(draft, set, ready);
+            if (!voting.isEmpty()) {
+                return swap(draft, set, voting, List.of(), "there are nodes enough for " + (voters + 2) + " votes");
+            }
         }
         return lost.size() >= 2
                 && voters > Quorum.REPLICAS
@@ -140,13 +147,77 @@ public final class SeatPlanner {
                         "two nodes are down and none follows without a vote, so both votes are withdrawn");
     }
 
-    /// Those that could be given a vote: they follow, live, and have caught up.
-    private static List<Replica> ready(Draft draft, ReplicaSet set) {
+    private static int votesWanted(Draft draft) {
+        return SiteSpread.votes(draft.image(), Quorum.clusterVoters(Quorum.members(draft.image())));
+    }
+
+    /// The next two voters; none if the quorum would begin to depend on one site.
+    private static List<Replica> twoMore(Draft draft, ReplicaSet set, List<Replica> ready) {
+        List<Replica> voters = new ArrayList<>(set.voters());
+        voters.add(ready.getFirst());
+        Replica second = ready.stream()
+                .skip(1)
+                .min(Comparator.comparing(follower -> neighbours(draft, voters, follower, List.of())))
+                .orElseThrow();
+        voters.add(second);
+        boolean worse = SiteSpread.active(draft.image())
+                && !SiteSpread.dependOnOne(draft.image(), set.votingNodes())
+                && SiteSpread.dependOnOne(
+                        draft.image(), voters.stream().map(Replica::node).toList());
+        return worse ? List.of() : List.of(voting(ready.getFirst()), voting(second));
+    }
+
+    /// While all voters live: moves a vote to a site with fewer, or withdraws two that the other sites cannot match.
+    private static boolean spread(Draft draft, ReplicaSet set) {
+        ClusterImage image = draft.image();
+        List<Replica> voters = set.voters();
+        if (!SiteSpread.active(image)
+                || !voters.stream()
+                        .allMatch(voter -> image.nodes().get(voter.node()).counts()
+                                && Quorum.lives(image, draft.facts, GROUP, voter))) {
+            return false;
+        }
+        Optional<Replica> out = voters.stream()
+                .filter(voter -> !leads(draft, voter))
+                .max(Comparator.comparing(voter -> neighbours(draft, voters, voter, List.of())));
+        if (out.isEmpty()) {
+            return false;
+        }
+        String reason = "votes are spread over the sites";
+        Optional<Replica> in = ready(draft, set, List.of()).stream()
+                .filter(follower -> steady(draft, follower)
+                        && SiteSpread.compareMove(
+                                        image, set.votingNodes(), out.get().node(), follower.node())
+                                < 0)
+                .findFirst();
+        if (in.isPresent()) {
+            return swap(draft, set, List.of(voting(in.get())), List.of(out.get()), reason);
+        }
+        return voters.size() > Math.max(Quorum.REPLICAS, votesWanted(draft))
+                && withdrawable(draft, set, out.get())
+                        .filter(other -> swap(draft, set, List.of(), List.of(out.get(), other), reason))
+                        .isPresent();
+    }
+
+    /// How many voters are in a member's site, but for those that go; 0 in a cluster without sites.
+    private static int neighbours(Draft draft, List<Replica> voters, Replica member, List<Replica> going) {
+        List<String> staying = voters.stream()
+                .filter(voter -> !going.contains(voter))
+                .map(Replica::node)
+                .toList();
+        return SiteSpread.active(draft.image())
+                ? SiteSpread.in(draft.image(), SiteSpread.of(draft.image(), member.node()), staying)
+                : 0;
+    }
+
+    /// Those that could be given a vote: they follow, live, and have caught up. Sites with few votes come first.
+    private static List<Replica> ready(Draft draft, ReplicaSet set, List<Replica> going) {
         return set.replicas().stream()
                 .filter(replica -> replica.role() == Replica.Role.LISTENER
-                        && draft.image().nodes().get(replica.node()).stays()
+                        && draft.image().nodes().get(replica.node()).counts()
                         && Quorum.lives(draft.image(), draft.facts, GROUP, replica)
                         && draft.facts.caughtUp(GROUP, replica))
+                .sorted(Comparator.comparing(follower -> neighbours(draft, set.voters(), follower, going)))
                 .toList();
     }
 

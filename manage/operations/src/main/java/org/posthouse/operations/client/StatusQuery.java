@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.posthouse.services.health.Troubles;
 
 /// Questions about a [ClusterControl#status].
 public final class StatusQuery {
@@ -24,7 +25,7 @@ public final class StatusQuery {
 
     /// Whether everything is up, and every virtual server can lose its owner (unless there is only one node).
     public static boolean well(JsonNode status) {
-        boolean single = status.path("nodes").size() == 1;
+        boolean single = Troubles.singleNode(status) && !status.path("nodes").isEmpty();
         return all(status, "nodes", node -> is(node, "state", "up"))
                 && all(status, "virtualServers", server -> is(server, "state", "online"))
                 && all(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import org.posthouse.agent.SiteStatus;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.SharedStorage;
@@ -18,6 +19,7 @@ import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Trouble;
 import org.posthouse.services.CertificateReport;
 import org.posthouse.services.health.ReplicaTroubles;
+import org.posthouse.services.health.SiteTroubles;
 import org.posthouse.services.health.Troubles;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
@@ -48,6 +50,9 @@ public final class StatusText {
         text.append(nodes(status)).append('\n').append(virtualServers(status));
         if (!status.path("frontEnds").isEmpty()) {
             text.append('\n').append(frontEnds(status));
+        }
+        if (status.has("sites")) {
+            text.append('\n').append(sites(SiteTroubles.sites(status)));
         }
         if (!status.path("publicAddresses").isEmpty()) {
             text.append('\n').append(addresses(status));
@@ -134,7 +139,11 @@ public final class StatusText {
                     node.path("state").asText() + (duty.equals("active") ? "" : ", " + duty),
                     node.path("address").asText(),
                     node.path("votes").asBoolean() ? "yes" : "no",
-                    owns.isEmpty() ? node.path("witness").asBoolean() ? "- (witness)" : "-" : String.join(", ", owns)));
+                    owns.isEmpty()
+                            ? node.path("witness").asBoolean()
+                                    ? "- (witness)"
+                                    : node.path("farCopy").asBoolean() ? "- (far copy)" : "-"
+                            : String.join(", ", owns)));
             if (processes) {
                 row.add(2, node.path("pid").asText("-"));
             }
@@ -209,6 +218,22 @@ public final class StatusText {
                     frontEnd.path("address").asText(),
                     frontEnd.path("connections").asInt(),
                     holds.isEmpty() ? "-" : String.join(", ", holds));
+        }
+        return table.within(COLUMNS);
+    }
+
+    /// Each site, with why its loss is not survived, or how far its copies are behind.
+    public static TextTable sites(List<SiteStatus> sites) {
+        TextTable table = new TextTable("SITE", "LOSS SURVIVED", "MACHINES");
+        for (SiteStatus site : sites) {
+            List<String> machines = new ArrayList<>(site.nodes());
+            machines.addAll(site.frontEnds());
+            table.row(
+                    site.name() + (site.farCopy() ? " (far copy)" : ""),
+                    site.survivesLoss() ? "yes" : "no",
+                    String.join(", ", machines));
+            site.problems().forEach(problem -> table.note(problem.reason() + ". " + problem.remedy()));
+            site.copies().forEach(copy -> table.note(copy.virtualServer() + " on " + copy.node() + ": " + copy.text()));
         }
         return table.within(COLUMNS);
     }

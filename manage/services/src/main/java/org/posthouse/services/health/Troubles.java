@@ -46,6 +46,7 @@ public final class Troubles {
         troubles.disks();
         troubles.nodes();
         troubles.frontEnds();
+        troubles.all.addAll(SiteTroubles.of(status, troubles.down().isEmpty()));
         troubles.all.addAll(Activity.in(status).troubles(now));
         troubles.providers();
         troubles.certificates();
@@ -295,9 +296,18 @@ public final class Troubles {
                         "Start it: 'posthouse node run' on its machine."));
             }
         }
-        if (down().isEmpty() && status.path("nodes").size() > 1) {
+        if (down().isEmpty() && !singleNode(status)) {
             all.addAll(noFailover);
         }
+    }
+
+    /// Whether there is one node, apart from a far copy: then nobody expects a failover.
+    public static boolean singleNode(JsonNode status) {
+        return status.path("nodes")
+                        .valueStream()
+                        .filter(node -> !node.path("farCopy").asBoolean())
+                        .count()
+                <= 1;
     }
 
     private static Trouble noFailover(JsonNode server) {
