@@ -8,6 +8,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>fulltext</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>session</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>

@@ -1,5 +1,6 @@
 package org.posthouse.imap;
 
+import org.posthouse.sharing.ClusterStores;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,23 +62,34 @@ public final class Mailboxes {
         return owner.equals(Mailbox.PUBLIC) ? folders.prefix(user) + name : Namespaces.name(user, owner, name);
     }
 
-    /// Whether the user may do everything with what is shared.
+    /// Whether the user may do everything with what this server shares.
     public boolean administers() {
         return sharing.administers().test(user);
     }
 
-    /// Whether an address is that of a user here.
+    /// Whether the user may do everything with what this or another server shares.
+    boolean administersAny() {
+        return administers() || sharing.cluster().filter(home -> home.administersElsewhere(user)).isPresent();
+    }
+
+    private boolean administers(Mailbox mailbox) {
+        if (!mailbox.user().equals(Mailbox.SHARED)) {
+            return false;
+        }
+        return ClusterStores.isRemote(mailbox.id()) ? sharing.cluster().orElseThrow().administers(user, mailbox.id()) : administers();
+    }
+
+    /// Whether an address is that of a user.
     public boolean knows(String address) {
         return sharing.knows().test(address);
     }
 
     /// What the user may do with a mailbox.
-    Rights rights(Mailbox mailbox) {
+    public Rights rights(Mailbox mailbox) {
         if (mailbox.isPublic()) {
             return folders.rights(mailbox, user);
         }
-        boolean everything = mailbox.user().equals(Mailbox.SHARED) && administers();
-        return everything ? Rights.ALL : mailbox.acl().of(user, mailbox.user());
+        return administers(mailbox) ? Rights.ALL : mailbox.acl().of(user, mailbox.user());
     }
 
     /// The mailbox of a name, whatever the user may do with it, or null.
@@ -97,6 +109,7 @@ public final class Mailboxes {
                 .filter(mailbox ->
                         mailbox.user().equals(owner) && mailbox.name().equals(MailboxNames.INBOX))
                 .findFirst()
+                .flatMap(listed -> store.mailbox(listed.id())) // another server's list may be old
                 .map(this::visible)
                 .orElse(null);
     }
@@ -166,7 +179,7 @@ public final class Mailboxes {
                 return place;
             }
         }
-        if (!place.owner().equals(user) && !(place.owner().equals(Mailbox.SHARED) && administers())) {
+        if (!place.owner().equals(user) && !(place.owner().equals(Mailbox.SHARED) && administersAny())) {
             throw new No("NOPERM", "No permission to create mailboxes there");
         }
         return place;
@@ -181,8 +194,7 @@ public final class Mailboxes {
     }
 
     private boolean hasNoPublicFolder() {
-        return store.mailboxes(Mailbox.PUBLIC).stream()
-                .allMatch(folder -> rights(folder).equals(Rights.NONE));
+        return folders.visibleTo(user).isEmpty();
     }
 
     /// The user's own, INBOX first.
@@ -199,22 +211,18 @@ public final class Mailboxes {
         List<Visible> all = own();
         List<Visible> others = new ArrayList<>();
         for (Mailbox mailbox : store.grantedTo(user)) {
-            boolean listedBelow = mailbox.user().equals(Mailbox.SHARED) && administers();
-            if (!listedBelow && rights(mailbox).has(Rights.LOOKUP)) {
+            if (!administers(mailbox) && rights(mailbox).has(Rights.LOOKUP)) {
                 others.add(visible(mailbox));
             }
         }
-        if (administers()) {
-            store.mailboxes(Mailbox.SHARED).forEach(mailbox -> others.add(visible(mailbox)));
+        if (administersAny()) {
+            store.mailboxes(Mailbox.SHARED).stream().filter(this::administers).forEach(mailbox -> others.add(visible(mailbox)));
         }
-        publicPrefix().ifPresent(prefix -> {
-            for (Mailbox folder : store.mailboxes(Mailbox.PUBLIC)) {
-                Rights rights = rights(folder);
+        publicPrefix().ifPresent(prefix -> folders.visibleTo(user).forEach((folder, rights) -> {
                 if (rights.has(Rights.LOOKUP)) {
                     others.add(new Visible(folder, prefix + folder.name(), false, rights));
                 }
-            }
-        });
+        }));
         others.sort(Comparator.comparing(Visible::name));
         all.addAll(others);
         return all;

@@ -1,5 +1,7 @@
 package org.posthouse.imap;
 
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +41,7 @@ public final class Notifications {
     private String text = ""; // of the last NOTIFY
     private final List<MailStore.Watch> watches = new ArrayList<>();
     private MailStore.Watch selectedWatch = () -> {}; // it may be another user's
+    private final RemoteTouches remoteTouches = new RemoteTouches();
     private Teller teller;
     private Map<Long, Known> known = new LinkedHashMap<>(); // by mailbox id
     private Set<String> subscribed = Set.of();
@@ -138,7 +141,7 @@ public final class Notifications {
         if (wanted.coversOthers()) {
             watches.add(store.watches().user(Acl.ANYONE, teller::wake));
             watches.add(store.watches().user(Mailbox.PUBLIC, teller::wake));
-            if (session.mailboxes().administers()) { // who needs no entry in a list
+            if (session.mailboxes().administersAny()) { // who needs no entry in a list
                 watches.add(store.watches().user(Mailbox.SHARED, teller::wake));
             }
         }
@@ -160,6 +163,7 @@ public final class Notifications {
     void stop() {
         watches.forEach(MailStore.Watch::close);
         watches.clear();
+        remoteTouches.retain(Set.of());
         selectedWatch.close();
         selectedWatch = () -> {};
         if (teller != null) {
@@ -276,26 +280,37 @@ public final class Notifications {
     private Map<Long, Known> look(List<Visible> mailboxes, Set<String> subscriptions) {
         Map<Long, Known> now = LinkedHashMap.newLinkedHashMap(mailboxes.size());
         for (Visible visible : mailboxes) {
-            MailboxStatus status = null;
-            Map<String, UUID> metadata = null;
             Set<Event> events = visible.rights().has(Rights.READ) ? events(visible, subscriptions) : Set.of();
             long id = visible.mailbox().id();
             try {
-                if (events.contains(Event.MESSAGE_NEW)) {
-                    status = session.store().status(id);
-                }
-                if (events.contains(Event.MAILBOX_METADATA_CHANGE)) {
-                    metadata = MetadataEntries.fingerprints(session, id);
-                }
+                now.put(id, ClusterStores.isRemote(id) ? lookElsewhere(visible, events) : look(visible, events));
             } catch (StoreException e) {
-                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
+                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) { // else deleted since it was listed
                     throw e;
                 }
-                continue; // deleted since it was listed
             }
-            now.put(id, new Known(visible, status, metadata));
         }
+        remoteTouches.retain(now.keySet());
         return now;
+    }
+
+    private Known look(Visible visible, Set<Event> events) {
+        long id = visible.mailbox().id();
+        return new Known(
+                visible,
+                events.contains(Event.MESSAGE_NEW) ? session.store().status(id) : null,
+                events.contains(Event.MAILBOX_METADATA_CHANGE) ? MetadataEntries.fingerprints(session, id) : null);
+    }
+
+    /// Another server is asked only about what was touched, and not waited for: it touches all when it is back.
+    private Known lookElsewhere(Visible visible, Set<Event> events) {
+        long id = visible.mailbox().id();
+        Known before = known.getOrDefault(id, new Known(visible, null, null));
+        Known same = new Known(visible, before.status, before.metadata);
+        boolean due = remoteTouches.take(session.store(), id, teller)
+                || events.contains(Event.MESSAGE_NEW) != (before.status != null)
+                || events.contains(Event.MAILBOX_METADATA_CHANGE) != (before.metadata != null);
+        return due ? Patience.briefly(() -> look(visible, events)).orElse(same) : same;
     }
 
     private Map<String, UUID> serverMetadata() {

@@ -1,5 +1,8 @@
 package org.posthouse.imap;
 
+import org.posthouse.sharing.Patience;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.scan.Origin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -211,7 +214,8 @@ public final class Session extends ClientSession {
 
     @Override
     protected MailStore seenBy(String reader, MailStore common) {
-        return new PublicFolders(common).storeOf(reader);
+        MailStore all = settings.sharing().cluster().map(home -> home.view(common, reader)).orElse(common);
+        return new PublicFolders(all).storeOf(reader);
     }
 
     /// The user's way to mailboxes, own and others'.
@@ -321,10 +325,11 @@ public final class Session extends ClientSession {
     }
 
     /// Keeps the rights to the selected mailbox, as of a version of the access control lists. Those to a public folder
-    /// are looked up each time, since who is in a group changes without the store's knowing.
+    /// are looked up each time, since who is in a group changes without the store's knowing; so are those on
+    /// another server.
     public void keepRights(Mailbox mailbox, Rights toIt, long accessVersion) {
         rights = toIt;
-        rightsOf = mailbox.isPublic() ? -1 : accessVersion;
+        rightsOf = mailbox.isPublic() || ClusterStores.isRemote(mailbox.id()) ? -1 : accessVersion;
     }
 
     /// What the user may do with the selected mailbox, now.
@@ -361,29 +366,46 @@ public final class Session extends ClientSession {
         return notifications;
     }
 
-    /// Tells what has happened in the selected mailbox, if the client wants to know.
+    /// Tells what has happened in the selected mailbox, if the client wants to know. While another server that has it
+    /// does not answer, nothing is told, so that commands about other mailboxes go on.
     public void tell(Telling telling) throws IOException {
-        if (selected != null && notifications.ofSelected()) {
-            tellAnyway(telling);
+        if (selected == null || !notifications.ofSelected()) {
+            return;
+        }
+        Changes changes = ClusterStores.isRemote(selected.mailboxId()) ? Patience.briefly(this::untold).orElse(null) : untold();
+        if (changes != null) {
+            tell(changes, telling);
         }
     }
 
     /// Tells what a command has brought about, whatever the client wants to know unasked.
     public void tellAnyway(Telling telling) throws IOException {
+        tell(untold(), telling);
+    }
+
+    private Changes untold() {
         Rights _ = rights();
         try {
+            return store().changes(selected.mailboxId(), selected.toldUpTo());
+        } catch (StoreException e) {
+            throw ofSelected(e);
+        }
+    }
+
+    private static RuntimeException ofSelected(StoreException e) {
+        return e.kind() == StoreException.Kind.NO_SUCH_MAILBOX ? new ImapException.Bye("", "The selected mailbox was deleted") : e;
+    }
+
+    private void tell(Changes changes, Telling telling) throws IOException {
+        try {
             long uidNextTold = selected.uidNextTold();
-            Changes changes = store().changes(selected.mailboxId(), selected.toldUpTo());
             selected.tell(changes, telling, notifications.ofFlags(), out);
             notifications.showNew(uidNextTold);
             if (selected.uidNextTold() > uidNextTold && !selected.readOnly() && !enabled.rev2()) {
                 settings.recents().told(selected.mailboxId(), selected.uidNextTold());
             }
         } catch (StoreException e) {
-            if (e.kind() == StoreException.Kind.NO_SUCH_MAILBOX) {
-                throw new ImapException.Bye("", "The selected mailbox was deleted");
-            }
-            throw e;
+            throw ofSelected(e);
         }
     }
 }

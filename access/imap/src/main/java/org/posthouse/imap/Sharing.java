@@ -1,13 +1,21 @@
 package org.posthouse.imap;
 
+import org.posthouse.sharing.HomeServer;
+import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Who shares mailboxes in a virtual server: only its own users may be given rights, and somebody has to make the first
-/// shared mailbox.
+/// Who shares mailboxes with the users of a virtual server. Somebody has to make the first shared mailbox.
 ///
-/// @param knows whether an address, canonical, is that of a user of this virtual server
-/// @param administers whether a user may do everything with the mailboxes under `Shared/`, and may make some at the top
-public record Sharing(Predicate<String> knows, Predicate<String> administers) {
+/// @param knows whether an address, canonical, is that of a user whose mailboxes can be reached from here
+/// @param administers whether a user may do everything with this server's mailboxes under `Shared/`, and may make some
+///     at the top
+/// @param cluster the way to the other virtual servers
+public record Sharing(Predicate<String> knows, Predicate<String> administers, Optional<HomeServer> cluster) {
     /// Every user may be named; nobody administers.
     public static final Sharing UNCHECKED = new Sharing(_ -> true, _ -> false);
+
+    /// Within one virtual server.
+    public Sharing(Predicate<String> knows, Predicate<String> administers) {
+        this(knows, administers, Optional.empty());
+    }
 }

@@ -39,28 +39,8 @@ record CopyCommand(boolean byUid) implements ImapCommand {
         if (uids.isEmpty()) {
             return Completed.ok("No messages copied");
         }
-        session.checkQuota(target, Optional.empty(), () -> bytes(session, uids));
-        try {
-            Action.Copied copied =
-                    session.execute(new Action.Copy(selected.mailboxId(), uids, target.id(), visible.rights()));
-            return session.mailboxes().waits(target.id())
-                    ? AppendCommand.WAITS
-                    : new Completed(copyUid(copied), "COPY completed");
-        } catch (StoreException e) {
-            throw missingTarget(e);
-        }
-    }
-
-    /// Of messages of the selected mailbox.
-    static long bytes(Session session, UidSet uids) {
-        return session.store().messages(session.selected().mailboxId(), uids).stream()
-                .mapToLong(MessageRow::size)
-                .sum();
-    }
-
-    /// A target that went meanwhile is one to create.
-    static RuntimeException missingTarget(StoreException e) {
-        return e.kind() == StoreException.Kind.NO_SUCH_MAILBOX ? new No("TRYCREATE", "No such mailbox") : e;
+        Action.Copied copied = new Copies(session, uids, visible, false).make();
+        return session.mailboxes().waits(target.id()) ? AppendCommand.WAITS : new Completed(copyUid(copied), "COPY completed");
     }
 
     /// `COPYUID validity from to`, both sets in the order of the pairs.

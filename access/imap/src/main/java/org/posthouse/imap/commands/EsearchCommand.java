@@ -133,7 +133,7 @@ final class EsearchCommand implements ImapCommand {
             return session.selected();
         }
         Mailbox mailbox = session.store().mailbox(mailboxId).orElse(null);
-        if (mailbox == null) {
+        if (mailbox == null || !session.mailboxes().rights(mailbox).has(Rights.READ)) { // the list may be old
             return null;
         }
         long firstRecent = session.store().status(mailboxId).firstRecent();

@@ -1,5 +1,9 @@
 package org.posthouse.imap.commands;
 
+import org.posthouse.sharing.ClusterStores;
+import java.util.Optional;
+import org.posthouse.sharing.Patience;
+import org.posthouse.mailstore.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -148,7 +152,7 @@ final class ListCommand implements ImapCommand {
             }
             out.endLine();
             if (visible != null) {
-                about(visible);
+                aboutIfAvailable(visible);
             }
         }
 
@@ -170,6 +174,25 @@ final class ListCommand implements ImapCommand {
             boolean both = options.selects(Selection.SUBSCRIBED) && options.selects(Selection.SPECIAL_USE);
             String uses = options.selects(Selection.SPECIAL_USE) ? "\"SPECIAL-USE\"" : "";
             return (options.selects(Selection.SUBSCRIBED) ? "\"SUBSCRIBED\"" : "") + (both ? " " : "") + uses;
+        }
+
+        /// What another server cannot say now is left out (RFC 5819 section 2).
+        private void aboutIfAvailable(Visible visible) throws IOException {
+            if (!ClusterStores.isRemote(visible.mailbox().id())) {
+                about(visible);
+                return;
+            }
+            try {
+                Optional<Visible> _ = Patience.briefly(() -> {
+                    about(visible);
+                    return visible;
+                });
+            } catch (StoreException e) {
+                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
+                    throw e;
+                }
+            }
+            session.out().abandonLine();
         }
 
         private void about(Visible visible) throws IOException {

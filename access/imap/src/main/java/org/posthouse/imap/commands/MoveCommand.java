@@ -35,20 +35,11 @@ record MoveCommand(boolean byUid) implements ImapCommand {
         if (uids.isEmpty()) {
             return Completed.ok("No messages moved");
         }
-        session.checkQuota(
-                target.mailbox(),
-                session.store().mailbox(selected.mailboxId()),
-                () -> CopyCommand.bytes(session, uids));
-        try {
-            Action.Copied moved = session.execute(
-                    new Action.Move(selected.mailboxId(), uids, target.mailbox().id(), target.rights()));
-            if (session.mailboxes().waits(target.mailbox().id())) {
-                session.out().untagged(AppendCommand.WAITS_UNTAGGED);
-            } else if (!moved.from().isEmpty()) {
-                session.out().untagged("OK [" + CopyCommand.copyUid(moved) + "] Moved");
-            }
-        } catch (StoreException e) {
-            throw CopyCommand.missingTarget(e);
+        Action.Copied moved = new Copies(session, uids, target, true).make();
+        if (session.mailboxes().waits(target.mailbox().id())) {
+            session.out().untagged(AppendCommand.WAITS_UNTAGGED);
+        } else if (!moved.from().isEmpty()) {
+            session.out().untagged("OK [" + CopyCommand.copyUid(moved) + "] Moved");
         }
         return ExpungeCommand.completed(session, true, limited, "MOVE completed");
     }

@@ -1,5 +1,6 @@
 package org.posthouse.imap.commands;
 
+import org.posthouse.sharing.MessageTransfer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -71,6 +72,11 @@ final class NewMessages {
         return append();
     }
 
+    /// Of the mailbox that the messages read so far are for.
+    long targetId() {
+        return target.mailbox().id();
+    }
+
     private Action.Append append() {
         return new Action.Append(target.mailbox().user(), target.mailbox().name(), messages);
     }
@@ -105,7 +111,7 @@ final class NewMessages {
         checkSize(head.bytes());
         lookUp();
         checkQuota(head.bytes());
-        try (Upload upload = session.store().upload()) {
+        try (Upload upload = MessageTransfer.upload(session.store(), target.mailbox())) {
             if (binary) {
                 BinaryEncoder encoder = new BinaryEncoder(upload);
                 receive(head, encoder);
@@ -125,7 +131,7 @@ final class NewMessages {
         in.expect('(');
         lookUp();
         long length = 0;
-        try (Upload upload = session.store().upload()) {
+        try (Upload upload = MessageTransfer.upload(session.store(), target.mailbox())) {
             BinaryEncoder encoder = new BinaryEncoder(upload); // a part's header and body may come separately
             int parts = 0;
             do {

@@ -1,5 +1,6 @@
 package org.posthouse.imap.commands;
 
+import org.posthouse.sharing.MessageTransfer;
 import java.io.IOException;
 import org.posthouse.imap.Decoder;
 import org.posthouse.imap.ImapCommand;
@@ -14,12 +15,20 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.index.MessageRow;
 
-/// REPLACE and UID REPLACE (RFC 8508): a new message comes and an old one goes, in one change.
+/// REPLACE and UID REPLACE (RFC 8508): a new message comes and an old one goes, in one change. Between two virtual servers it
+/// takes two, as a MOVE does ([Copies]).
 record ReplaceCommand(boolean byUid) implements ImapCommand {
 
     @Override
     public Completed run(Session session, Decoder in) throws IOException {
-        Action.Appended appended = session.change(() -> replace(session, in));
+        in.expectSp();
+        SequenceSet set = in.sequenceSet();
+        Action.Appended appended = session.change(() -> replace(session, in, set));
+        Selected selected = session.selected();
+        UidSet old = selected.uids(selected.sequences(set, byUid));
+        if (!session.store().messages(selected.mailboxId(), old).isEmpty()) { // the new one is on another server
+            Copies.remove(session, old);
+        }
         // Before the news, so that the client knows which message is the new one (RFC 8508 section 3.1).
         session.out()
                 .untagged(
@@ -30,9 +39,7 @@ record ReplaceCommand(boolean byUid) implements ImapCommand {
         return Completed.ok(byUid ? "UID REPLACE completed" : "REPLACE completed");
     }
 
-    private Action.Appended replace(Session session, Decoder in) throws IOException {
-        in.expectSp();
-        SequenceSet set = in.sequenceSet();
+    private Action.Appended replace(Session session, Decoder in, SequenceSet set) throws IOException {
         in.expectSp();
         String name = in.mailbox();
 
@@ -41,8 +48,10 @@ record ReplaceCommand(boolean byUid) implements ImapCommand {
         session.require(Rights.EXPUNGE); // RFC 8508 section 6: as for a MOVE, by another name
         session.require(Rights.DELETE_MESSAGES);
         MessageRow old = one(session, selected.uids(selected.sequences(set, byUid)));
-        Action.Append with = new NewMessages(session, in, name, freed(session, name, old)).readOnlyOne();
-        return AppendCommand.execute(session, new Action.Replace(selected.mailboxId(), old.uid(), with));
+        NewMessages message = new NewMessages(session, in, name, freed(session, name, old));
+        Action.Append with = message.readOnlyOne();
+        boolean apart = MessageTransfer.isNeeded(selected.mailboxId(), message.targetId());
+        return AppendCommand.execute(session, apart ? with : new Action.Replace(selected.mailboxId(), old.uid(), with));
     }
 
     /// What goes counts for the quota only where what comes has the same owner, or public folder.

@@ -1,0 +1,90 @@
+package org.posthouse.imap.commands;
+
+import org.posthouse.imap.ImapException.No;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import java.io.IOException;
+import java.util.List;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.imap.Mailboxes;
+import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.sharing.MessageTransfer;
+import java.util.Optional;
+import org.posthouse.imap.Session;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mail.UidSet;
+import org.posthouse.imap.Visible;
+
+/// The change that COPY and MOVE make. Within a virtual server it is one action. Between two it is an append, which is
+/// the command's record, and for MOVE a removal that a repeat of the command makes up for.
+final class Copies {
+    private final Session session;
+    private final long from;
+    private final UidSet uids;
+    private final Visible target;
+    private final boolean move;
+    private UidSet read = UidSet.EMPTY;
+
+    /// @param uids of the selected mailbox
+    Copies(Session session, UidSet uids, Visible target, boolean move) {
+        this.session = session;
+        this.from = session.selected().mailboxId();
+        this.uids = uids;
+        this.target = target;
+        this.move = move;
+    }
+
+    Action.Copied make() throws IOException {
+        Object done;
+        try {
+            done = session.change(this::change);
+        } catch (StoreException e) { // a target that went meanwhile is one to create
+            throw e.kind() == StoreException.Kind.NO_SUCH_MAILBOX ? new No("TRYCREATE", "No such mailbox") : e;
+        }
+        if (!(done instanceof Action.Appended appended)) {
+            return (Action.Copied) done;
+        }
+        long count = appended.uids().count();
+        UidSet copied = read.count() == count ? read : MessageTransfer.copied(session.store(), from, uids, count);
+        if (move) {
+            remove(session, copied);
+        }
+        return new Action.Copied(
+                appended.uidValidity(),
+                copied.stream().boxed().toList(),
+                appended.uids().stream().boxed().toList());
+    }
+
+    /// From the selected mailbox. It bears repeating, and has no record, since the command has that of its append.
+    static void remove(Session session, UidSet uids) {
+        Action.Remove remove = new Action.Remove(session.selected().mailboxId(), uids);
+        Action.Expunged _ = session.store().execute(CommandId.NONE, remove, session.limits().commitDeadline());
+    }
+
+    private Object change() throws IOException {
+        MailStore store = session.store();
+        Mailbox to = target.mailbox();
+        session.checkQuota(to, move ? store.mailbox(from) : Optional.empty(), () -> store.messages(from, uids).stream()
+                .mapToLong(MessageRow::size)
+                .sum());
+        if (!MessageTransfer.isNeeded(from, to.id())) {
+            return session.execute(
+                    move
+                            ? new Action.Move(from, uids, to.id(), target.rights())
+                            : new Action.Copy(from, uids, to.id(), target.rights()));
+        }
+        List<MessageRow> rows = store.messages(from, uids);
+        if (!move && rows.size() < uids.count()) {
+            throw new No("EXPUNGEISSUED", "Some of the messages no longer exist");
+        }
+        if (rows.isEmpty()) {
+            return new Action.Copied(to.uidValidity(), List.of(), List.of());
+        }
+        read = UidSet.of(rows.stream().mapToLong(MessageRow::uid).toArray());
+        session.progress().begin(rows.size());
+        Action.Append append = MessageTransfer.prepare(
+                store, rows, to, flags -> Mailboxes.settable(flags, target.rights()), () -> session.progress().step(1));
+        return session.execute(append);
+    }
+}
