@@ -2,7 +2,6 @@ package org.posthouse.imap;
 
 import org.posthouse.sharing.Patience;
 import org.posthouse.sharing.ClusterStores;
-import org.posthouse.scan.Origin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

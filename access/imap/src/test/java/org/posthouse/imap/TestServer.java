@@ -1,5 +1,7 @@
 package org.posthouse.imap;
 
+import org.posthouse.sharing.HomeServer;
+import org.posthouse.mailstore.MailStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -48,22 +50,28 @@ final class TestServer implements AutoCloseable {
     private final Listener listener;
     private final Map<String, Long> quotas = new ConcurrentHashMap<>();
     private final Set<String> disabled = ConcurrentHashMap.newKeySet();
+    private volatile MailStore served;
 
     TestServer() {
         this(ImapLimits.DEFAULT, true);
     }
 
     TestServer(ImapLimits limits, boolean plainTextLogin) {
-        this(limits, plainTextLogin, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.empty());
+        this(limits, plainTextLogin, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.empty(), Optional.empty());
     }
 
     TestServer(ImapAccess access, Listener.Limits connections) {
-        this(ImapLimits.DEFAULT, true, access, connections, Optional.empty());
+        this(ImapLimits.DEFAULT, true, access, connections, Optional.empty(), Optional.empty());
     }
 
     /// One that offers STARTTLS.
     TestServer(TlsIdentity tls) {
-        this(ImapLimits.DEFAULT, false, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.of(tls));
+        this(ImapLimits.DEFAULT, false, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.of(tls), Optional.empty());
+    }
+
+    /// One of several virtual servers.
+    TestServer(HomeServer home) {
+        this(ImapLimits.DEFAULT, true, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.empty(), Optional.of(home));
     }
 
     private TestServer(
@@ -71,13 +79,14 @@ final class TestServer implements AutoCloseable {
             boolean plainTextLogin,
             ImapAccess access,
             Listener.Limits connections,
-            Optional<TlsIdentity> tls) {
+            Optional<TlsIdentity> tls, Optional<HomeServer> cluster) {
         try {
             folder = Files.createTempDirectory(
                     Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir"))), "imap");
             group = new StorageGroup(folder, memory, StoreSettings.defaults(), new Gate("test"));
             log = new DyingLog(new LocalLog(group));
             store = StoreService.openAlone(group, log);
+            served = store;
             fullText = new FullText("test", folder.resolve("fulltext"), store, Duration.ZERO, Duration.ZERO);
             fullText.begin();
             var unhurried = new LoginThrottle.Limits(
@@ -87,7 +96,7 @@ final class TestServer implements AutoCloseable {
                             plainTextLogin,
                             limits,
                             user -> quotas.getOrDefault(user, 0L),
-                            new Sharing(user -> !user.contains("nobody"), user -> user.startsWith("admin@")),
+                            new Sharing(user -> !user.contains("nobody"), user -> user.startsWith("admin@"), cluster),
                             new LoginThrottle(unhurried, System::nanoTime),
                             access)
                     .capabilities(Capabilities.DEFAULT.with("UIDONLY"));
@@ -113,6 +122,11 @@ final class TestServer implements AutoCloseable {
 
     StoreService store() {
         return store;
+    }
+
+    /// Sessions get this store from now on.
+    void serveFrom(MailStore other) {
+        served = other;
     }
 
     DyingLog log() {
@@ -152,7 +166,7 @@ final class TestServer implements AutoCloseable {
                     case Secret.ScramProof proof -> SCRAM.verify(proof);
                 }
                 : Optional.empty();
-        return signature.isPresent() ? new Login.Serve(user, store, signature.get(), 0) : new Login.Refused();
+        return signature.isPresent() ? new Login.Serve(user, served, signature.get(), 0) : new Login.Refused();
     }
 
     private static Optional<String> right(boolean yes) {
@@ -169,7 +183,7 @@ final class TestServer implements AutoCloseable {
 
             @Override
             public Outcome goOn(String user) {
-                return disabled.contains(user) ? new Refused() : new Serve(user, store);
+                return disabled.contains(user) ? new Refused() : new Serve(user, served);
             }
 
             @Override

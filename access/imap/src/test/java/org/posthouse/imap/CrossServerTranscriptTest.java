@@ -1,0 +1,59 @@
+package org.posthouse.imap;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicContainer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
+import org.posthouse.testkit.Transcript;
+import java.io.UncheckedIOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/// Plays the transcripts across the border of two virtual servers.
+class CrossServerTranscriptTest {
+    private static final Set<String> SHARING = Set.of(
+            "acl", "metadata-shared", "multisearch-shared", "namespace", "notify-foreign",
+            "notifyshared", "quota", "urlauth");
+    private static final Set<String> MESSAGES = Set.of(
+            "binary", "catenate", "changes", "condstore", "fetch", "idle", "multiappend",
+            "objectid", "qresync", "replace", "search", "sort", "store", "thread");
+
+    private final TwoServers servers = new TwoServers();
+
+    @AfterEach
+    void close() throws IOException {
+        servers.close();
+    }
+
+    @TestFactory
+    Stream<DynamicContainer> withTheUsersOnDifferentServers() throws IOException {
+        servers.first.quota("transcript-quota@example.org", 1_000);
+        servers.second.quota("transcript-quota@example.org", 1_000);
+        return tests(SHARING, servers.address());
+    }
+
+    /// vs1 serves the sessions, and vs2 has all their mailboxes.
+    @TestFactory
+    Stream<DynamicContainer> withEveryMailboxOnTheOtherServer() throws IOException {
+        servers.onSecond = _ -> true;
+        servers.first.serveFrom(servers.stores.view("vs1", servers.first.store()));
+        return tests(MESSAGES, servers.first.address());
+    }
+
+    private static Stream<DynamicContainer> tests(Set<String> files, InetSocketAddress address) throws IOException {
+        List<Transcript> cases = Transcript.readAll(Transcripts.FOLDER).stream()
+                .filter(each -> files.contains(each.file()))
+                .toList();
+        assertThat(cases.stream().map(Transcript::file)).containsAll(files);
+        return Transcripts.tests(cases, each -> {
+            try {
+                each.play(address, Transcripts.given(each, "", TestServer.PASSWORD), Transcript.PATIENCE);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}

@@ -1,0 +1,164 @@
+package org.posthouse.imap;
+
+import java.io.EOFException;
+import org.posthouse.sharing.ClusterStores;
+import java.util.concurrent.ConcurrentHashMap;
+import org.posthouse.sharing.HomeServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import org.posthouse.link.Link;
+import java.util.List;
+import org.posthouse.mailstore.MailStore;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.posthouse.sharing.ServerMap;
+import java.net.ServerSocket;
+import java.util.Set;
+import java.net.Socket;
+import java.util.SortedSet;
+import java.nio.charset.StandardCharsets;
+import java.util.TreeSet;
+import java.io.UncheckedIOException;
+
+/// Two virtual servers that share across their border. Users whose name has `bob`, `carol` or `other` in it are on vs2,
+/// all others on vs1. One port serves both, as a front end does.
+final class TwoServers implements ServerMap, AutoCloseable {
+    final ClusterStores stores = new ClusterStores(this);
+    final TestServer first = new TestServer(new HomeServer(stores, "vs1"));
+    final TestServer second = new TestServer(new HomeServer(stores, "vs2"));
+    final Set<String> down = ConcurrentHashMap.newKeySet();
+    volatile boolean grantsReachCluster = true;
+    volatile Predicate<String> onSecond = user -> user.matches(".*(bob|carol|other).*");
+
+    private final ServerSocket door;
+
+    TwoServers() {
+        try {
+            door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        stores.follow();
+        Thread.startVirtualThread(this::accept);
+    }
+
+    InetSocketAddress address() {
+        return (InetSocketAddress) door.getLocalSocketAddress();
+    }
+
+    TestServer of(String user) {
+        return onSecond.test(user) ? second : first;
+    }
+
+    TalkingClient as(String name) throws IOException {
+        return TalkingClient.loggedIn(of(name + "@example.org"), name + "@example.org");
+    }
+
+    @Override
+    public SortedSet<String> names() {
+        return new TreeSet<>(List.of("vs1", "vs2"));
+    }
+
+    @Override
+    public Optional<String> serverOf(String user) {
+        return Optional.of(onSecond.test(user) ? "vs2" : "vs1").filter(_ -> user.contains("@"));
+    }
+
+    @Override
+    public Optional<MailStore> owned(String server) {
+        return Optional.<MailStore>of((server.equals("vs1") ? first : second).store()).filter(_ -> !down.contains(server));
+    }
+
+    @Override
+    public Optional<Link> owner(String server) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean grantsReachCluster() {
+        return grantsReachCluster;
+    }
+
+    @Override
+    public List<String> administered(String user) {
+        return user.startsWith("admin@") ? List.of("vs1") : List.of();
+    }
+
+    @Override
+    public List<String> teams(String server) {
+        return List.of();
+    }
+
+    @Override
+    public Object directoryVersion() {
+        return this;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = door.accept();
+                Thread.startVirtualThread(() -> relay(client));
+            }
+        } catch (IOException _) {
+            // closed
+        }
+    }
+
+    /// vs1 answers up to the LOGIN.
+    private void relay(Socket client) {
+        try (client;
+                Socket one = connect(first);
+                Socket two = connect(second)) {
+            client.setTcpNoDelay(true);
+            Thread.startVirtualThread(() -> pump(one, client));
+            String line = line(client);
+            for (; !line.contains(" LOGIN "); line = line(client)) {
+                one.getOutputStream().write(line.getBytes(StandardCharsets.ISO_8859_1));
+            }
+            Socket chosen = onSecond.test(line) ? two : one;
+            if (chosen.equals(two)) {
+                String _ = line(two);
+                Thread.startVirtualThread(() -> pump(two, client));
+            }
+            chosen.getOutputStream().write(line.getBytes(StandardCharsets.ISO_8859_1));
+            client.getInputStream().transferTo(chosen.getOutputStream());
+        } catch (IOException _) {
+            // one side has left
+        }
+    }
+
+    private static Socket connect(TestServer server) throws IOException {
+        Socket socket = new Socket(server.address().getAddress(), server.address().getPort());
+        socket.setTcpNoDelay(true);
+        return socket;
+    }
+
+    private static void pump(Socket from, Socket to) {
+        try (to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException _) {
+            // one side has left
+        }
+    }
+
+    private static String line(Socket from) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int octet = 0; octet != '\n'; line.append((char) octet)) {
+            octet = from.getInputStream().read();
+            if (octet < 0) {
+                throw new EOFException();
+            }
+        }
+        return line.toString();
+    }
+
+    @Override
+    public void close() throws IOException {
+        door.close();
+        stores.close();
+        first.close();
+        second.close();
+    }
+}
