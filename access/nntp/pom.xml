@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>sharing</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>session</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>

@@ -236,10 +236,10 @@ public final class NodeProcess {
                 own.resolve("fulltext"),
                 incoming.checks(spools),
                 outgoing,
-                scanners);
+                scanners,
+                stores);
         DkimKeys keys = new DkimKeys(own.resolve("dkim"));
         SigningKeys signing = new SigningKeys(cluster, secrets, keys);
-
         TransportType transport = new TransportType(
                 mail.addresses(), directory.redirects(), ways(mail), way, signing, egress, quarantines);
         transports.complete(transport);
@@ -305,7 +305,7 @@ public final class NodeProcess {
     private void startOperatorServices(LinkServices services, NodeAgent started, MailServices mail) throws IOException {
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(setup.folder(), started));
         NodeServers.start(stores, started, services);
-        services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started));
+        services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started, stores));
         services.register(ScriptService.KIND, LinkServices::nodesAndFullOperators, new ScriptService(started));
         new ComplianceService(started, mail).start(services);
     }

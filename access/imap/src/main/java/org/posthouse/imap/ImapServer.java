@@ -1,13 +1,17 @@
 package org.posthouse.imap;
 
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.posthouse.imap.search.RemoteText;
 import org.posthouse.session.ClientSession;
 import org.posthouse.session.Conversation;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionServer;
+import org.posthouse.sharing.ClusterStores;
 import org.posthouse.wire.Listener;
 
 /// Carries on IMAP conversations.
@@ -49,6 +53,14 @@ public final class ImapServer extends SessionServer {
     protected Conversation conversation(ClientSession.Origin origin) {
         ImapLimits limits = settings.limits().appendBytesMax(appendBytesMax.getAsLong());
         return new ImapConnection(new Session(origin, settings.with(offered.get(), limits), compressed));
+    }
+
+    /// Answers what sessions on other virtual servers ask about the mailboxes of this node's.
+    ///
+    /// @param opened the settings of a virtual server's IMAP on this node
+    public static void serveOtherServers(ClusterStores stores, Function<String, Optional<ImapSettings>> opened) {
+        Recents.offer(stores, server -> opened.apply(server).map(ImapSettings::recents));
+        RemoteText.offer(stores, server -> opened.apply(server).flatMap(ImapSettings::fullText));
     }
 
     /// The line with which a listener sends clients away.

@@ -55,7 +55,7 @@ public record ImapSettings(
                 Optional.empty(),
                 new SortKeys(),
                 Capabilities.DEFAULT,
-                new Recents());
+                new Recents(sharing.cluster()));
     }
 
     /// With [ImapAccess#DEFAULT].

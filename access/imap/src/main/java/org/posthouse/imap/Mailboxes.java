@@ -1,6 +1,5 @@
 package org.posthouse.imap;
 
-import org.posthouse.sharing.ClusterStores;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.sharing.ClusterStores;
 
 /// One user's way to mailboxes, own and others': by name, and with the rights that the access control lists give
 /// (RFC 4314). Who may not look a mailbox up is told the same as if it were not there.
@@ -69,14 +69,19 @@ public final class Mailboxes {
 
     /// Whether the user may do everything with what this or another server shares.
     boolean administersAny() {
-        return administers() || sharing.cluster().filter(home -> home.administersElsewhere(user)).isPresent();
+        return administers()
+                || sharing.cluster()
+                        .filter(home -> home.administersElsewhere(user))
+                        .isPresent();
     }
 
     private boolean administers(Mailbox mailbox) {
         if (!mailbox.user().equals(Mailbox.SHARED)) {
             return false;
         }
-        return ClusterStores.isRemote(mailbox.id()) ? sharing.cluster().orElseThrow().administers(user, mailbox.id()) : administers();
+        return ClusterStores.isRemote(mailbox.id())
+                ? sharing.cluster().orElseThrow().administers(user, mailbox.id())
+                : administers();
     }
 
     /// Whether an address is that of a user.
@@ -158,7 +163,8 @@ public final class Mailboxes {
     }
 
     /// Where a new mailbox of a name would be, if the user may make one there: that needs `k` on the nearest one above
-    /// (RFC 4314 section 4), which one's own top level and, for those who administer it, what is shared do without.
+    /// (RFC 4314 section 4), which the top level of one's own or a team's mail and, for those who administer it,
+    // what is shared do without.
     public Place forNew(String name) {
         // A client says with a trailing separator that it will create names below (RFC 3501 section 6.3.3).
         boolean announces = name.length() > 1 && name.charAt(name.length() - 1) == MailboxNames.SEPARATOR;
@@ -179,7 +185,8 @@ public final class Mailboxes {
                 return place;
             }
         }
-        if (!place.owner().equals(user) && !(place.owner().equals(Mailbox.SHARED) && administersAny())) {
+        boolean atHome = place.owner().equals(user) || store.teams(user).contains(place.owner());
+        if (!atHome && !(place.owner().equals(Mailbox.SHARED) && administersAny())) {
             throw new No("NOPERM", "No permission to create mailboxes there");
         }
         return place;
@@ -216,12 +223,14 @@ public final class Mailboxes {
             }
         }
         if (administersAny()) {
-            store.mailboxes(Mailbox.SHARED).stream().filter(this::administers).forEach(mailbox -> others.add(visible(mailbox)));
+            store.mailboxes(Mailbox.SHARED).stream()
+                    .filter(this::administers)
+                    .forEach(mailbox -> others.add(visible(mailbox)));
         }
         publicPrefix().ifPresent(prefix -> folders.visibleTo(user).forEach((folder, rights) -> {
-                if (rights.has(Rights.LOOKUP)) {
-                    others.add(new Visible(folder, prefix + folder.name(), false, rights));
-                }
+            if (rights.has(Rights.LOOKUP)) {
+                others.add(new Visible(folder, prefix + folder.name(), false, rights));
+            }
         }));
         others.sort(Comparator.comparing(Visible::name));
         all.addAll(others);

@@ -1,7 +1,5 @@
 package org.posthouse.imap;
 
-import org.posthouse.sharing.ClusterStores;
-import org.posthouse.sharing.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +28,8 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.Patience;
 
 /// What a session tells unasked (RFC 5465). Until the first NOTIFY that is everything about the selected mailbox, when
 /// a command allows it. After it the store wakes this whenever anything of the user's has changed; what was known is
@@ -285,7 +285,9 @@ public final class Notifications {
             try {
                 now.put(id, ClusterStores.isRemote(id) ? lookElsewhere(visible, events) : look(visible, events));
             } catch (StoreException e) {
-                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) { // else deleted since it was listed
+                if (e.isMoving() && !visible.own()) {
+                    now.put(id, new Known(visible, null, null));
+                } else if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) { // else deleted since it was listed
                     throw e;
                 }
             }

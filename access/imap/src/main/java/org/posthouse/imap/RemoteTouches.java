@@ -1,11 +1,11 @@
 package org.posthouse.imap;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.HashMap;
 import java.util.List;
-import org.posthouse.mailstore.MailStore;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.posthouse.mailstore.MailStore;
 
 /// Which mailboxes of other virtual servers were touched since NOTIFY looked at them, so that it asks only for those.
 /// Guarded by the session's lock, but for the watches' callbacks.

@@ -1,7 +1,5 @@
 package org.posthouse.imap;
 
-import org.posthouse.sharing.Patience;
-import org.posthouse.sharing.ClusterStores;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,6 +19,8 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.views.Changes;
 import org.posthouse.session.ClientSession;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.Patience;
 import org.posthouse.wire.Computing;
 import org.posthouse.wire.DeflateDuplex;
 import org.posthouse.wire.Duplex;
@@ -213,7 +213,10 @@ public final class Session extends ClientSession {
 
     @Override
     protected MailStore seenBy(String reader, MailStore common) {
-        MailStore all = settings.sharing().cluster().map(home -> home.view(common, reader)).orElse(common);
+        MailStore all = settings.sharing()
+                .cluster()
+                .map(home -> home.view(common, reader))
+                .orElse(common);
         return new PublicFolders(all).storeOf(reader);
     }
 
@@ -371,7 +374,9 @@ public final class Session extends ClientSession {
         if (selected == null || !notifications.ofSelected()) {
             return;
         }
-        Changes changes = ClusterStores.isRemote(selected.mailboxId()) ? Patience.briefly(this::untold).orElse(null) : untold();
+        Changes changes = ClusterStores.isRemote(selected.mailboxId())
+                ? Patience.briefly(this::untold).orElse(null)
+                : untold();
         if (changes != null) {
             tell(changes, telling);
         }
@@ -392,7 +397,9 @@ public final class Session extends ClientSession {
     }
 
     private static RuntimeException ofSelected(StoreException e) {
-        return e.kind() == StoreException.Kind.NO_SUCH_MAILBOX ? new ImapException.Bye("", "The selected mailbox was deleted") : e;
+        return e.kind() == StoreException.Kind.NO_SUCH_MAILBOX
+                ? new ImapException.Bye("", "The selected mailbox was deleted")
+                : e;
     }
 
     private void tell(Changes changes, Telling telling) throws IOException {

@@ -1,8 +1,8 @@
 package org.posthouse.imap;
 
-import org.posthouse.sharing.HomeServer;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.posthouse.sharing.HomeServer;
 
 /// Who shares mailboxes with the users of a virtual server. Somebody has to make the first shared mailbox.
 ///

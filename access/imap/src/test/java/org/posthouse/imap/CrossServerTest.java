@@ -1,25 +1,26 @@
 package org.posthouse.imap;
 
-import org.posthouse.login.Sasl.Credentials;
-import org.posthouse.mailstore.Action;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.posthouse.mailstore.CommandId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.FolderSettings;
-import java.io.IOException;
-import java.util.List;
+import org.posthouse.login.Sasl.Credentials;
+import org.posthouse.login.Secret;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
-import org.posthouse.sharing.MessageTransfer;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.posthouse.session.ScriptedSession;
-import org.posthouse.login.Secret;
-import org.junit.jupiter.api.Test;
-import org.posthouse.mail.UidSet;
+import org.posthouse.sharing.MessageTransfer;
 import org.posthouse.testkit.Wait;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /// What only sharing across two virtual servers can get wrong. Ann is on vs1, Bob on vs2.
 class CrossServerTest {
@@ -63,7 +64,8 @@ class CrossServerTest {
             assertThat(bob.answer("a STATUS INBOX (MESSAGES)")).contains("MESSAGES 0");
             ann.answer("a SELECT INBOX");
             assertThat(ann.answer(fetch).equals(before)).isTrue();
-            assertThat(ann.answer("a APPEND " + BOBS + literal("large", 600_000))).contains("a OK [APPENDUID");
+            assertThat(ann.answer("a APPEND " + BOBS + literal("large", 600_000)))
+                    .contains("a OK [APPENDUID");
         }
     }
 
@@ -80,7 +82,9 @@ class CrossServerTest {
             bob.answer("a EXAMINE INBOX");
             assertThat(bob.answer("a FETCH 1 FLAGS")).contains("\\Seen").doesNotContain("\\Flagged");
             servers.first.quota("bob@example.org", 20);
-            assertThat(ann.answer("a MOVE 1 " + BOBS)).contains("NO [OVERQUOTA]").doesNotContain("EXPUNGE");
+            assertThat(ann.answer("a MOVE 1 " + BOBS))
+                    .contains("NO [OVERQUOTA]")
+                    .doesNotContain("EXPUNGE");
         }
     }
 
@@ -92,7 +96,9 @@ class CrossServerTest {
             int before = dying.log().proposals();
             String whole = converse(() -> {});
             int entries = dying.log().proposals() - before;
-            assertThat(whole).contains("MESSAGES 2 UIDNEXT 6", "MESSAGES 3 UIDNEXT 5", "b5 OK").doesNotContain(" NO ");
+            assertThat(whole)
+                    .contains("MESSAGES 2 UIDNEXT 6", "MESSAGES 4 UIDNEXT 7", "b5 OK")
+                    .doesNotContain(" NO ");
             for (int after = 0; after < entries; after++) {
                 int at = after;
                 assertThat(converse(() -> dying.log().die(at, death)))
@@ -120,6 +126,8 @@ class CrossServerTest {
                 "a7 MOVE 1 INBOX",
                 "a8 COPY 1 INBOX",
                 "a9 STORE 1 +FLAGS (\\Flagged)",
+                "c1 COPY 1 " + bobs + "INBOX\"",
+                "c2 REPLACE 4 " + bobs + "INBOX\"" + MESSAGE,
                 "b1 CREATE " + bobs + "INBOX/New\"",
                 "b2 DELETE " + bobs + "INBOX/New\"",
                 "b3 STATUS INBOX (MESSAGES UIDNEXT)",
@@ -210,15 +218,20 @@ class CrossServerTest {
         folder(servers.second, "Talk", "anyone");
         try (TalkingClient ann = servers.as("ann");
                 TalkingClient bob = servers.as("bob")) {
-            assertThat(ann.answer("a LIST \"\" Public/*")).contains("Public/Leads\n", "Public/Leads (vs2)", "Public/Talk");
+            assertThat(ann.answer("a LIST \"\" Public/*"))
+                    .contains("Public/Leads\n", "Public/Leads (vs2)", "Public/Talk");
             assertThat(bob.answer("a LIST \"\" Public/*")).contains("Public/Leads\n", "Public/Leads (vs1)");
-            assertThat(ann.answer("a APPEND \"Public/Leads (vs2)\" (\\Seen)" + MESSAGE)).contains("a OK");
-            assertThat(ann.answer("a STATUS \"Public/Leads (vs2)\" (MESSAGES UNSEEN)")).contains("MESSAGES 1 UNSEEN 0");
+            assertThat(ann.answer("a APPEND \"Public/Leads (vs2)\" (\\Seen)" + MESSAGE))
+                    .contains("a OK");
+            assertThat(ann.answer("a STATUS \"Public/Leads (vs2)\" (MESSAGES UNSEEN)"))
+                    .contains("MESSAGES 1 UNSEEN 0");
             assertThat(bob.answer("a STATUS Public/Leads (MESSAGES UNSEEN)")).contains("MESSAGES 1 UNSEEN 1");
             assertThat(ann.answer("a STATUS \"Public/Talk (vs2)\" (MESSAGES)")).contains("NO [NONEXISTENT]");
             assertThat(ann.answer("a CREATE Public/Talk/Below")).contains("a OK");
-            assertThat(servers.second.store().mailbox(Mailbox.PUBLIC, "Talk/Below")).isPresent();
-            assertThat(ann.answer("a RENAME Public/Talk/Below Public/Leads/Below")).contains("NO [CANNOT]");
+            assertThat(servers.second.store().mailbox(Mailbox.PUBLIC, "Talk/Below"))
+                    .isPresent();
+            assertThat(ann.answer("a RENAME Public/Talk/Below Public/Leads/Below"))
+                    .contains("NO [CANNOT]");
         }
     }
 

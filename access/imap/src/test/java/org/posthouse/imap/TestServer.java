@@ -1,7 +1,5 @@
 package org.posthouse.imap;
 
-import org.posthouse.sharing.HomeServer;
-import org.posthouse.mailstore.MailStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -21,12 +19,14 @@ import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
 import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.LocalLog;
 import org.posthouse.session.Login;
+import org.posthouse.sharing.HomeServer;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
 import org.posthouse.wire.TlsIdentity;
@@ -46,6 +46,7 @@ final class TestServer implements AutoCloseable {
     private final DyingLog log;
     private final StoreService store;
     private final FullText fullText;
+    private final ImapSettings settings;
     private final ImapServer server;
     private final Listener listener;
     private final Map<String, Long> quotas = new ConcurrentHashMap<>();
@@ -66,12 +67,24 @@ final class TestServer implements AutoCloseable {
 
     /// One that offers STARTTLS.
     TestServer(TlsIdentity tls) {
-        this(ImapLimits.DEFAULT, false, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.of(tls), Optional.empty());
+        this(
+                ImapLimits.DEFAULT,
+                false,
+                ImapAccess.DEFAULT,
+                Listener.Limits.DEFAULT,
+                Optional.of(tls),
+                Optional.empty());
     }
 
     /// One of several virtual servers.
     TestServer(HomeServer home) {
-        this(ImapLimits.DEFAULT, true, ImapAccess.DEFAULT, Listener.Limits.DEFAULT, Optional.empty(), Optional.of(home));
+        this(
+                ImapLimits.DEFAULT,
+                true,
+                ImapAccess.DEFAULT,
+                Listener.Limits.DEFAULT,
+                Optional.empty(),
+                Optional.of(home));
     }
 
     private TestServer(
@@ -79,7 +92,8 @@ final class TestServer implements AutoCloseable {
             boolean plainTextLogin,
             ImapAccess access,
             Listener.Limits connections,
-            Optional<TlsIdentity> tls, Optional<HomeServer> cluster) {
+            Optional<TlsIdentity> tls,
+            Optional<HomeServer> cluster) {
         try {
             folder = Files.createTempDirectory(
                     Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir"))), "imap");
@@ -100,7 +114,8 @@ final class TestServer implements AutoCloseable {
                             new LoginThrottle(unhurried, System::nanoTime),
                             access)
                     .capabilities(Capabilities.DEFAULT.with("UIDONLY"));
-            server = new ImapServer(settings.fullText(fullText));
+            this.settings = settings.fullText(fullText);
+            server = new ImapServer(this.settings);
             listener = Listener.open(
                     new Listener.Plan(
                             "test imap",
@@ -127,6 +142,10 @@ final class TestServer implements AutoCloseable {
     /// Sessions get this store from now on.
     void serveFrom(MailStore other) {
         served = other;
+    }
+
+    ImapSettings settings() {
+        return settings;
     }
 
     DyingLog log() {

@@ -1,25 +1,25 @@
 package org.posthouse.imap;
 
 import java.io.EOFException;
-import org.posthouse.sharing.ClusterStores;
-import java.util.concurrent.ConcurrentHashMap;
-import org.posthouse.sharing.HomeServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import org.posthouse.link.Link;
-import java.util.List;
-import org.posthouse.mailstore.MailStore;
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.posthouse.sharing.ServerMap;
 import java.net.ServerSocket;
-import java.util.Set;
 import java.net.Socket;
-import java.util.SortedSet;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
-import java.io.UncheckedIOException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.posthouse.link.Link;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.HomeServer;
+import org.posthouse.sharing.ServerMap;
 
 /// Two virtual servers that share across their border. Users whose name has `bob`, `carol` or `other` in it are on vs2,
 /// all others on vs1. One port serves both, as a front end does.
@@ -28,6 +28,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
     final TestServer first = new TestServer(new HomeServer(stores, "vs1"));
     final TestServer second = new TestServer(new HomeServer(stores, "vs2"));
     final Set<String> down = ConcurrentHashMap.newKeySet();
+    volatile List<String> teams = List.of();
     volatile boolean grantsReachCluster = true;
     volatile Predicate<String> onSecond = user -> user.matches(".*(bob|carol|other).*");
 
@@ -39,6 +40,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        ImapServer.serveOtherServers(stores, name -> Optional.of((name.equals("vs1") ? first : second).settings()));
         stores.follow();
         Thread.startVirtualThread(this::accept);
     }
@@ -67,7 +69,8 @@ final class TwoServers implements ServerMap, AutoCloseable {
 
     @Override
     public Optional<MailStore> owned(String server) {
-        return Optional.<MailStore>of((server.equals("vs1") ? first : second).store()).filter(_ -> !down.contains(server));
+        return Optional.<MailStore>of((server.equals("vs1") ? first : second).store())
+                .filter(_ -> !down.contains(server));
     }
 
     @Override
@@ -87,12 +90,12 @@ final class TwoServers implements ServerMap, AutoCloseable {
 
     @Override
     public List<String> teams(String server) {
-        return List.of();
+        return server.equals("vs2") ? teams : List.of();
     }
 
     @Override
     public Object directoryVersion() {
-        return this;
+        return teams;
     }
 
     private void accept() {
@@ -117,7 +120,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
             for (; !line.contains(" LOGIN "); line = line(client)) {
                 one.getOutputStream().write(line.getBytes(StandardCharsets.ISO_8859_1));
             }
-            Socket chosen = onSecond.test(line) ? two : one;
+            Socket chosen = onSecond.test(line.split(" ", 4)[2]) ? two : one;
             if (chosen.equals(two)) {
                 String _ = line(two);
                 Thread.startVirtualThread(() -> pump(two, client));
@@ -130,7 +133,8 @@ final class TwoServers implements ServerMap, AutoCloseable {
     }
 
     private static Socket connect(TestServer server) throws IOException {
-        Socket socket = new Socket(server.address().getAddress(), server.address().getPort());
+        Socket socket =
+                new Socket(server.address().getAddress(), server.address().getPort());
         socket.setTcpNoDelay(true);
         return socket;
     }

@@ -3,6 +3,7 @@ package org.posthouse.nntp;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.folders.PublicFolders;
@@ -11,9 +12,18 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.nntp.NewsArguments.Range;
+import org.posthouse.sharing.ClusterStores;
 
 /// The articles of one newsgroup, as readers are shown them: with Xref.
-public record Articles(MailStore store, String pathName, ArticleHistory history, PublicFolder folder) {
+///
+/// @param home the store of the folder's server, for its memos
+/// @param copies where that server has an article, by its Message-ID
+public record Articles(
+        MailStore store,
+        MailStore home,
+        String pathName,
+        Function<String, List<ArticleHistory.Place>> copies,
+        PublicFolder folder) {
     /// Takes one after the other.
     public interface Reader {
         void read(Article article) throws IOException;
@@ -24,7 +34,18 @@ public record Articles(MailStore store, String pathName, ArticleHistory history,
 
     public static Articles of(NewsSession session, Newsgroup group) {
         NewsServer server = session.server();
-        return new Articles(session.store(), server.pathName(), server.intake().history(), group.folder());
+        MailStore store = session.store();
+        if (!ClusterStores.isRemote(group.id())) {
+            return new Articles(store, store, server.pathName(), server.intake().history()::find, group.folder());
+        }
+        OtherServers others = server.others().orElseThrow();
+        String holder = others.serverOf(group.id()).orElseThrow();
+        return new Articles(
+                store,
+                others.home().stores().store(holder),
+                others.pathNames().apply(holder).orElse(server.pathName()),
+                messageId -> others.copies(holder, messageId),
+                group.folder());
     }
 
     /// Those of the selected group.
@@ -37,10 +58,14 @@ public record Articles(MailStore store, String pathName, ArticleHistory history,
     /// @throws NewsRefusal if there is none
     public static Found find(NewsSession session, String messageId) {
         Newsgroups groups = new Newsgroups(session);
-        return session.server().intake().history().find(messageId).stream()
+        Function<List<ArticleHistory.Place>, Optional<Found>> readable = copies -> copies.stream()
                 .flatMap(copy ->
                         groups.byId(copy.mailboxId()).stream().map(group -> new Found(of(session, group), copy.uid())))
-                .findFirst()
+                .findFirst();
+        return readable.apply(session.server().intake().history().find(messageId))
+                .or(() -> session.server().others().flatMap(others -> others.home().othersWithFolders().stream()
+                        .flatMap(server -> readable.apply(others.copies(server, messageId)).stream())
+                        .findFirst()))
                 .orElseThrow(Articles::unknownId);
     }
 
@@ -98,14 +123,14 @@ public record Articles(MailStore store, String pathName, ArticleHistory history,
             return pathName + " " + own;
         }
         PublicFolders folders = new PublicFolders(store);
-        List<ArticleHistory.Place> copies = history.find(article.messageId());
+        List<ArticleHistory.Place> places = copies.apply(article.messageId());
         StringBuilder xref = new StringBuilder(pathName);
         for (String name : article.newsgroups().stream().distinct().toList()) {
             if (name.equals(newsgroup())) {
                 xref.append(' ').append(own);
             } else {
                 folders.byNewsgroup(name)
-                        .flatMap(other -> copies.stream()
+                        .flatMap(other -> places.stream()
                                 .filter(copy -> copy.mailboxId() == other.id())
                                 .findFirst())
                         .ifPresent(copy -> xref.append(" " + name + ":" + copy.uid()));

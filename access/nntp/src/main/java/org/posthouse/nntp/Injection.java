@@ -49,6 +49,10 @@ public final class Injection {
         return pathName + "; posting-account=\"" + Octets.of(quoted, 0, quoted.length) + "\"";
     }
 
+    static String messageId(String command, String pathName) {
+        return "<" + UUID.nameUUIDFromBytes(command.getBytes(UTF_8)) + "@" + pathName + ">";
+    }
+
     /// @param command see [NewsSession#commandName]; another owner makes the same Message-ID of it
     /// @param repeated whether another owner has begun that command
     /// @return false if it waits for a moderator
@@ -137,9 +141,7 @@ public final class Injection {
         // With both, the author may be posting it at other servers too, and all copies must have one date (step 11).
         boolean dated = article.has("Injection-Date") || (article.has("Message-ID") && article.has("Date"));
         if (!article.has("Message-ID")) {
-            article.set(
-                    "Message-ID",
-                    "<" + UUID.nameUUIDFromBytes(command.getBytes(UTF_8)) + "@" + settings.pathName() + ">");
+            article.set("Message-ID", messageId(command, settings.pathName()));
         }
         if (!article.has("Date")) {
             article.set("Date", now);
@@ -158,6 +160,11 @@ public final class Injection {
         List<PublicFolder> groups = article.newsgroups().stream()
                 .flatMap(name -> folders.byNewsgroup(name).stream())
                 .toList();
+        requirePosting(folders, groups, user);
+        return groups;
+    }
+
+    static void requirePosting(PublicFolders folders, List<PublicFolder> groups, String user) {
         if (groups.stream().noneMatch(group -> folders.rights(group, user).hasAny(Rights.LOOKUP | Rights.POST))) {
             throw new ArticleRefusal("No such newsgroup");
         }
@@ -167,7 +174,6 @@ public final class Injection {
                 throw new ArticleRefusal("You may not post to " + name);
             }
         }
-        return groups;
     }
 
     private Runnable orders(NewArticle article, String user, boolean repeated) {
@@ -192,8 +198,12 @@ public final class Injection {
     /// A moderator approves by moving it into the one folder, so it would never reach other groups.
     private void hold(NewArticle article, NewsSite.Sender author, List<PublicFolder> groups, String command) {
         if (groups.size() > 1) {
-            throw new ArticleRefusal("An article for a moderated newsgroup cannot be crossposted; post it there alone");
+            throw moderatedCrosspost();
         }
         filing.hold(article, author, folders.held(groups.getFirst()), command);
+    }
+
+    static ArticleRefusal moderatedCrosspost() {
+        return new ArticleRefusal("An article for a moderated newsgroup cannot be crossposted; post it there alone");
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -24,6 +25,7 @@ public final class Intake {
     private final NewsSite site;
     private final ArticleHistory history;
     private final Injection injection;
+    private final Function<MailStore, Injection> injections;
     private final Transit transit;
     private final Feeds feeds;
     private final Supplier<OverviewMemos> overviews; // a new one for each thread
@@ -40,7 +42,9 @@ public final class Intake {
         history = new ArticleHistory(store, settings.pathName, clock);
         Filing filing = new Filing(store, history, site, clock);
         Control control = new Control(store, history, settings.pathName);
-        injection = new Injection(store, settings, site, filing, control, clock);
+        injections = seen ->
+                new Injection(seen, settings, site, filing, new Control(seen, history, settings.pathName), clock);
+        injection = injections.apply(store);
         transit = new Transit(store, settings, filing, control, clock);
         feeds = new Feeds(store, settings.pathName, site, clock);
         overviews = () -> new OverviewMemos(store, settings.pathName, history, clock);
@@ -52,6 +56,11 @@ public final class Intake {
 
     public Injection injection() {
         return injection;
+    }
+
+    /// @param seen the store with the grants that count for an author of another virtual server
+    Injection injectionIn(MailStore seen) {
+        return injections.apply(seen);
     }
 
     public Transit transit() {

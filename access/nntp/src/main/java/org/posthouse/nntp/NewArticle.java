@@ -204,6 +204,11 @@ public final class NewArticle {
         }
     }
 
+    /// As it came.
+    byte[] received() {
+        return Arrays.copyOf(bytes, length);
+    }
+
     /// Near enough for a quota.
     long size() {
         return length;

@@ -29,6 +29,7 @@ public final class NewsServer extends SessionServer {
     private final Optional<Served> served;
     private final Function<InetAddress, List<String>> clearLogins;
     private final InstantSource clock;
+    private volatile Optional<OtherServers> others = Optional.empty();
 
     /// What sessions need once they are logged in.
     private record Served(String pathName, Intake intake, Overviews overviews) {}
@@ -54,6 +55,16 @@ public final class NewsServer extends SessionServer {
         this.served = served;
         this.clearLogins = clearLogins;
         this.clock = clock;
+    }
+
+    /// Shows readers the newsgroups of other virtual servers too.
+    public NewsServer across(OtherServers servers) {
+        others = Optional.of(servers);
+        return this;
+    }
+
+    public Optional<OtherServers> others() {
+        return others;
     }
 
     @Override

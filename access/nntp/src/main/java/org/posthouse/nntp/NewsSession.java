@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.posthouse.link.SessionToken;
 import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.LineSession;
 import org.posthouse.session.Login;
 import org.posthouse.wire.DotReader;
@@ -73,6 +74,11 @@ public final class NewsSession extends LineSession {
     protected Login.Outcome admit(Login.Attempt attempt, Login.Serve serve) {
         mechanisms = attempt.tag();
         return serve;
+    }
+
+    @Override
+    protected MailStore seenBy(String reader, MailStore common) {
+        return server.others().map(others -> others.home().view(common, reader)).orElse(common);
     }
 
     /// Different for each command of any session, and the same when another owner carries one out again.

@@ -9,6 +9,9 @@ import java.util.function.Predicate;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.Patience;
 
 /// The newsgroups that a session's user may read now. The others do not exist for it.
 public final class Newsgroups {
@@ -31,10 +34,21 @@ public final class Newsgroups {
         return folders.byId(mailboxId).flatMap(this::readable);
     }
 
+    /// By the number of its mailbox, as tokens have it; 0 for none.
+    public Optional<Newsgroup> byNumber(long number) {
+        return number == 0 ? Optional.empty() : byId(session.store().numbers().mailboxId(number));
+    }
+
     /// Those that the user may also look up, by name.
     public List<Newsgroup> listed(Wildmat names) {
+        PublicMetadata settings = session.store().metadata().ofPublicFolders();
         return folders.all().stream()
                 .filter(folder -> names.matches(folder.settings().newsgroup()))
+                // Of two virtual servers' groups with one name, readers get one.
+                .filter(folder -> settings.with(
+                                PublicMetadata.NEWSGROUP, folder.settings().newsgroup())
+                        .filter(first -> first.id() == folder.id())
+                        .isPresent())
                 .flatMap(folder -> readable(folder).stream())
                 .filter(group -> group.rights().has(Rights.LOOKUP))
                 .sorted(Comparator.comparing(Newsgroup::name))
@@ -54,8 +68,14 @@ public final class Newsgroups {
         out.begin(status);
         for (Newsgroup group : listed(names)) {
             if (group.name().compareTo(after) > 0 && which.test(group)) {
-                out.line(line.apply(group));
-                out.reached(group::name);
+                // A group whose server does not answer is left out.
+                Optional<String> text = ClusterStores.isRemote(group.id())
+                        ? Patience.briefly(() -> line.apply(group))
+                        : Optional.of(line.apply(group));
+                if (text.isPresent()) {
+                    out.line(text.get());
+                    out.reached(group::name);
+                }
             }
         }
         out.end();

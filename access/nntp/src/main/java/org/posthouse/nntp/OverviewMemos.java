@@ -20,6 +20,7 @@ import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.views.MailboxView;
 import org.posthouse.nntp.ArticleRange.Slice;
+import org.posthouse.sharing.ClusterStores;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,12 +64,12 @@ final class OverviewMemos implements AutoCloseable {
 
     /// What is stored of a slice. It may have lines of articles that are gone.
     static Optional<Overview> read(Articles articles, Slice slice) {
-        return LINES.in(articles.store()).get(prefix(articles) + slice.number());
+        return LINES.in(articles.home()).get(prefix(articles) + slice.number());
     }
 
     /// All that a line depends on besides its article.
     private static String prefix(Articles articles) {
-        return articles.id() + " " + articles.newsgroup() + " " + articles.pathName() + " ";
+        return ClusterStores.nativeId(articles.id()) + " " + articles.newsgroup() + " " + articles.pathName() + " ";
     }
 
     /// Writes what is missing, and now and then takes out what is gone.
@@ -89,7 +90,7 @@ final class OverviewMemos implements AutoCloseable {
     }
 
     private Articles articles(PublicFolder group) {
-        return new Articles(store, pathName, history, group);
+        return new Articles(store, store, pathName, history::find, group);
     }
 
     /// Those of folders that are gone, or are not that newsgroup any more.

@@ -1,22 +1,23 @@
 package org.posthouse.nntp;
 
 import java.nio.ByteBuffer;
+import org.posthouse.folders.PublicFolder;
 
 /// The selected newsgroup and its current article (RFC 3977 section 6.1).
 public final class Selection {
-    private long mailboxId; // 0 for none
+    private long number; // of the mailbox, which stays when that moves; 0 for none
     private long current; // the same
 
     /// @param article 0 for none
-    public void select(long mailbox, long article) {
-        mailboxId = mailbox;
+    public void select(PublicFolder group, long article) {
+        number = group.mailbox().number();
         current = article;
     }
 
     /// @throws NewsRefusal if there is none, or the user may not read it any more
     public Newsgroup group(NewsSession session) {
         return new Newsgroups(session)
-                .byId(mailboxId)
+                .byNumber(number)
                 .orElseThrow(() -> new NewsRefusal(412, "No newsgroup is selected"));
     }
 
@@ -37,7 +38,7 @@ public final class Selection {
     /// For the token.
     byte[] slot() {
         return ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(mailboxId)
+                .putLong(number)
                 .putLong(current)
                 .array();
     }
@@ -45,7 +46,7 @@ public final class Selection {
     void restore(byte[] slot) {
         if (slot.length == 2 * Long.BYTES) {
             ByteBuffer in = ByteBuffer.wrap(slot);
-            mailboxId = in.getLong();
+            number = in.getLong();
             current = in.getLong();
         }
     }

@@ -5,6 +5,7 @@ import org.posthouse.mail.Headers;
 
 /// A text that is looked for, made ready to be compared and to ask an index. Immutable.
 public final class Needle {
+    private final String text;
     final char[] folded;
     final int[] back; // for each length met: how much of it is met still where the next character differs
     final boolean fuzzy;
@@ -12,6 +13,7 @@ public final class Needle {
 
     /// @param fuzzy whether messages with words like those in the text are meant (RFC 6203)
     public Needle(String text, boolean fuzzy) {
+        this.text = text;
         this.folded = Folding.of(text);
         this.back = back(folded);
         TextQuery resembling = TextQuery.fuzzy(folded);
@@ -21,6 +23,15 @@ public final class Needle {
 
     public Needle(String text) {
         this(text, false);
+    }
+
+    /// As it was given.
+    public String text() {
+        return text;
+    }
+
+    public boolean fuzzy() {
+        return fuzzy;
     }
 
     private static int[] back(char[] text) {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -34,11 +35,13 @@ import org.posthouse.mailstore.index.MailboxRow;
 /// The thread that applies the log only notes mailbox ids. Pollers read those mailboxes again, so the cost follows
 /// what changed. Everything is read again when the directory changes, since users' names may have.
 final class CatalogFeed {
-    /// An answer says of each mailbox that its messages changed, that it is new or different, or that it is gone.
+    /// An answer says of each mailbox that its messages changed, that it is new or different, that it is gone, or that
+    /// it has left for another server.
     static final int TOUCHED = 0;
 
     static final int PUT = 1;
     static final int REMOVED = 2;
+    static final int LEFT = 3;
 
     static final Duration POLL_MAX = Duration.ofSeconds(20);
 
@@ -69,7 +72,7 @@ final class CatalogFeed {
 
     /// @param touched the version of its last change of any kind
     /// @param changed the version at which its entry last changed
-    private record Item(long mailboxId, long touched, long changed, Optional<CatalogEntry> entry) {}
+    private record Item(long mailboxId, long touched, long changed, Optional<CatalogEntry> entry, boolean left) {}
 
     CatalogFeed(String server, ServerMap servers, MailStore store, Epoch epoch) {
         this.server = server;
@@ -139,7 +142,8 @@ final class CatalogFeed {
         long since = whole ? 0 : known;
         out.fixed64(id).number(version).flag(whole);
         StoreCodec.list(out, byVersion.tailMap(since, false).values(), (to, item) -> {
-            int state = item.entry.isEmpty() ? REMOVED : item.changed > since ? PUT : TOUCHED;
+            int gone = item.left ? LEFT : REMOVED;
+            int state = item.entry.isEmpty() ? gone : item.changed > since ? PUT : TOUCHED;
             to.number(item.mailboxId).octet(state);
             if (state == PUT) {
                 item.entry.orElseThrow().encode(to);
@@ -200,13 +204,17 @@ final class CatalogFeed {
         owners.addAll(List.of(Mailbox.SHARED, Mailbox.PUBLIC));
         Set<Long> ids = new HashSet<>(items.keySet());
         ids.addAll(store.metadata().granting());
-        owners.forEach(owner -> store.mailboxes(owner).forEach(mailbox -> ids.add(mailbox.id())));
+        for (String owner : owners) {
+            unlessMoving(() -> store.mailboxes(owner)).orElse(List.of()).forEach(mailbox -> ids.add(mailbox.id()));
+        }
         ids.forEach(mailboxId -> read(mailboxId, touched));
     }
 
     private void read(long mailboxId, boolean touched) {
+        Optional<Optional<Mailbox>> found = unlessMoving(() -> store.mailbox(mailboxId));
+        boolean left = found.isEmpty();
         Optional<CatalogEntry> entry =
-                store.mailbox(mailboxId).filter(this::isShared).map(this::entry);
+                found.flatMap(mailbox -> mailbox).filter(this::isShared).map(this::entry);
         Item before = items.get(mailboxId);
         boolean changed = !entry.equals(before == null ? Optional.empty() : before.entry);
         if (!changed && (!touched || entry.isEmpty())) {
@@ -216,11 +224,22 @@ final class CatalogFeed {
         if (before != null) {
             byVersion.remove(before.touched);
         }
-        Item item = new Item(mailboxId, version, changed ? version : before.changed, entry);
+        Item item = new Item(mailboxId, version, changed ? version : before.changed, entry, left);
         items.put(mailboxId, item);
         byVersion.put(version, item);
         lastChange = changed ? version : lastChange;
         removed += entry.isEmpty() ? 1 : 0;
+    }
+
+    private static <T> Optional<T> unlessMoving(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (StoreException e) {
+            if (!e.isMoving()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private boolean isShared(Mailbox mailbox) {

@@ -22,20 +22,17 @@ final class CatalogFollower {
     private static final Logger LOG = LoggerFactory.getLogger(CatalogFollower.class);
 
     private final PeerServer server;
-    private final RemoteWatchers watchers;
-    private final Runnable foldersChanged;
+    private final ClusterStores stores;
     private final long id = ThreadLocalRandom.current().nextLong();
     private final CompletableFuture<Void> loaded =
             new CompletableFuture<Void>().completeOnTimeout(null, Patience.BRIEF.toMillis(), TimeUnit.MILLISECONDS);
-    private volatile ShareCatalog catalog = new ShareCatalog();
+    private volatile ShareCatalog catalog = new ShareCatalog(false);
     private long feed;
     private long version;
 
-    /// @param foldersChanged called after a public folder was added, changed or removed
-    CatalogFollower(PeerServer server, RemoteWatchers watchers, Runnable foldersChanged) {
+    CatalogFollower(PeerServer server, ClusterStores stores) {
         this.server = server;
-        this.watchers = watchers;
-        this.foldersChanged = foldersChanged;
+        this.stores = stores;
     }
 
     /// Waits only in the first second after this node has learned of the server.
@@ -59,7 +56,7 @@ final class CatalogFollower {
         feed = in.fixed64();
         version = in.number();
         boolean whole = in.flag();
-        ShareCatalog next = whole ? new ShareCatalog() : catalog;
+        ShareCatalog next = whole ? new ShareCatalog(true) : catalog;
         List<CatalogEntry> concerned = new ArrayList<>(whole ? catalog.all() : List.of());
         boolean folders = whole;
         for (int left = in.count(); left > 0; left--) {
@@ -70,7 +67,11 @@ final class CatalogFollower {
             if (state == CatalogFeed.PUT) {
                 concerned.add(CatalogEntry.decode(in));
                 next.put(concerned.getLast());
-            } else if (state == CatalogFeed.REMOVED) {
+                stores.departures().arrived(concerned.getLast().mailbox().number());
+            } else if (state != CatalogFeed.TOUCHED) {
+                if (state == CatalogFeed.LEFT) {
+                    catalog.get(mailboxId).ifPresent(entry -> stores.left(server, entry.mailbox()));
+                }
                 next.remove(mailboxId);
             }
             folders |= state != CatalogFeed.TOUCHED
@@ -79,7 +80,7 @@ final class CatalogFollower {
         }
         catalog = next;
         if (folders) {
-            foldersChanged.run();
+            stores.foldersChanged();
         }
         loaded.complete(null);
         wake(concerned);
@@ -97,6 +98,6 @@ final class CatalogFollower {
             keys.add(entry.mailbox().user());
             keys.addAll(entry.mailbox().acl().entries().keySet());
         }
-        keys.forEach(watchers::wake);
+        keys.forEach(stores.watchers()::wake);
     }
 }

@@ -2,10 +2,16 @@ package org.posthouse.sharing;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.CommandId;
@@ -14,6 +20,8 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.Metadata;
+import org.posthouse.mailstore.ObjectNumbers;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.derived.Summaries;
 import org.posthouse.mailstore.index.MessageRow;
@@ -33,6 +41,7 @@ final class ClusterStore extends ForwardingStore {
     private final MailStore own;
     private final String user;
     private final FolderTrees trees;
+    private final ClusterNumbers numbers;
 
     /// @param user whose session it is; `""` for nobody's
     ClusterStore(ClusterStores stores, String home, MailStore own, String user) {
@@ -42,6 +51,7 @@ final class ClusterStore extends ForwardingStore {
         this.own = own;
         this.user = user;
         this.trees = stores.trees(home);
+        this.numbers = new ClusterNumbers(this, stores, home, own.source());
     }
 
     @Override
@@ -68,9 +78,17 @@ final class ClusterStore extends ForwardingStore {
 
     /// @return empty for a name below a top-level folder that no server has
     Optional<FolderTrees.Location> locate(String owner, String name) {
-        return Mailbox.communal(owner)
-                ? trees.locate(own, owner, name)
-                : Optional.of(new FolderTrees.Location(server(owner), name));
+        if (!Mailbox.communal(owner)) {
+            return Optional.of(new FolderTrees.Location(server(owner), name));
+        }
+        Optional<FolderTrees.Location> found = trees.locate(own, owner, name);
+        if (found.isEmpty()
+                && stores.departures().current().stream()
+                        .map(Departures.Departure::mailbox)
+                        .anyMatch(left -> left.user().equals(owner) && (name + "/").startsWith(left.name() + "/"))) {
+            throw StoreException.moving();
+        }
+        return found;
     }
 
     /// A new top-level shared folder is made where its creator administers such folders, here if possible.
@@ -119,6 +137,7 @@ final class ClusterStore extends ForwardingStore {
         for (PeerServer server : stores.others(home)) {
             server.catalog().of(owner).values().forEach(entry -> all.add(shown(server, entry.mailbox())));
         }
+        addDeparted(all, mailbox -> mailbox.user().equals(owner));
         all.sort(Comparator.comparing(Mailbox::name));
         return all;
     }
@@ -145,7 +164,24 @@ final class ClusterStore extends ForwardingStore {
                 }
             }
         }
+        addDeparted(
+                all,
+                mailbox -> !mailbox.user().equals(grantee)
+                        && Stream.of(grantee, Acl.ANYONE)
+                                .anyMatch(named -> mailbox.acl().entries().containsKey(named)));
         return all;
+    }
+
+    private void addDeparted(List<Mailbox> listed, Predicate<Mailbox> wanted) {
+        Collection<Departures.Departure> departures = stores.departures().current();
+        Set<Long> there = departures.isEmpty()
+                ? Set.of()
+                : listed.stream().map(Mailbox::number).collect(Collectors.toSet());
+        for (Departures.Departure left : departures) {
+            if (wanted.test(left.mailbox()) && !there.contains(left.mailbox().number())) {
+                listed.add(left.server().equals(home) ? left.mailbox() : stores.foreign(left.mailbox()));
+            }
+        }
     }
 
     /// A user who has moved or was removed may still be in a catalog.
@@ -187,7 +223,11 @@ final class ClusterStore extends ForwardingStore {
 
     @Override
     public List<MessageRow> messages(long mailboxId, UidSet uids) {
-        return at(mailboxId).messages(mailboxId, uids);
+        List<MessageRow> rows = at(mailboxId).messages(mailboxId, uids);
+        if (ClusterStores.isRemote(mailboxId)) {
+            numbers.read(rows);
+        }
+        return rows;
     }
 
     // ---- changes
@@ -218,6 +258,11 @@ final class ClusterStore extends ForwardingStore {
     }
 
     // ---- parts
+
+    @Override
+    public ObjectNumbers numbers() {
+        return numbers;
+    }
 
     @Override
     public Bodies bodies() {

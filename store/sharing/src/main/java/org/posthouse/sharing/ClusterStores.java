@@ -26,6 +26,7 @@ public final class ClusterStores implements AutoCloseable {
     private final ServerMap servers;
     private final StoreCallService service;
     private final RemoteWatchers watchers = new RemoteWatchers();
+    private final Departures departures = new Departures();
     private final RemoteCache cache = new RemoteCache();
     private final AtomicLong foldersVersion = new AtomicLong();
     private final Map<String, FolderTrees> trees = new ConcurrentHashMap<>();
@@ -67,7 +68,7 @@ public final class ClusterStores implements AutoCloseable {
 
     private PeerServer start(String name) {
         long tag = (long) (1 + tagsGiven++ % TAGS) << PeerServer.TAG_SHIFT;
-        PeerServer server = new PeerServer(name, tag, servers, service, watchers, foldersVersion::incrementAndGet);
+        PeerServer server = new PeerServer(name, tag, servers, service, this);
         server.start();
         return server;
     }
@@ -176,6 +177,24 @@ public final class ClusterStores implements AutoCloseable {
 
     FolderTrees trees(String home) {
         return trees.computeIfAbsent(home, _ -> new FolderTrees(this, home));
+    }
+
+    /// A shared mailbox has left a server. The next one may have listed it already.
+    void left(PeerServer server, Mailbox mailbox) {
+        departures.left(server.name(), tagged(server).tagged(mailbox));
+        if (remotes.stream()
+                .anyMatch(other -> other != server
+                        && other.catalog().numbered(mailbox.number()).isPresent())) {
+            departures.arrived(mailbox.number());
+        }
+    }
+
+    Departures departures() {
+        return departures;
+    }
+
+    void foldersChanged() {
+        foldersVersion.incrementAndGet();
     }
 
     long foldersVersion() {

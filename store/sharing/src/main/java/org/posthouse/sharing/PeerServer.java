@@ -49,18 +49,12 @@ final class PeerServer {
     private final Deque<CommandId> spareCommands = new ConcurrentLinkedDeque<>();
     private volatile boolean closed;
 
-    PeerServer(
-            String name,
-            long tag,
-            ServerMap servers,
-            StoreCallService local,
-            RemoteWatchers watchers,
-            Runnable foldersChanged) {
+    PeerServer(String name, long tag, ServerMap servers, StoreCallService local, ClusterStores stores) {
         this.name = name;
         this.tag = tag;
         this.servers = servers;
         this.local = local;
-        this.follower = new CatalogFollower(this, watchers, foldersChanged);
+        this.follower = new CatalogFollower(this, stores);
     }
 
     void start() {
@@ -162,7 +156,8 @@ final class PeerServer {
         ByteReader reply = new ByteReader(servers.owned(name).isPresent() ? local.answer(request) : send(request, end));
         if (!reply.flag()) {
             StoreException refusal = new StoreException(StoreException.Kind.valueOf(reply.text()), reply.text());
-            if (refusal.kind() == StoreException.Kind.NOT_OPEN || refusal.kind() == StoreException.Kind.UNKNOWN) {
+            boolean ownerLost = refusal.kind() == StoreException.Kind.NOT_OPEN && !refusal.isMoving();
+            if (ownerLost || refusal.kind() == StoreException.Kind.UNKNOWN) {
                 throw new IOException(refusal.getMessage(), refusal);
             }
             throw refusal;

@@ -19,6 +19,21 @@ final class ShareCatalog {
     private final Map<Long, CatalogEntry> byId = new ConcurrentHashMap<>();
     private final Map<String, NavigableMap<String, CatalogEntry>> byOwner = new ConcurrentHashMap<>();
     private final Map<String, Set<Long>> byIdentifier = new ConcurrentHashMap<>();
+    private final Map<Long, Long> idsByNumber = new ConcurrentHashMap<>();
+    private final boolean known;
+
+    /// @param known false for the stand-in until the server has answered
+    ShareCatalog(boolean known) {
+        this.known = known;
+    }
+
+    boolean isKnown() {
+        return known;
+    }
+
+    Optional<Mailbox> numbered(long number) {
+        return Optional.ofNullable(idsByNumber.get(number)).flatMap(this::get).map(CatalogEntry::mailbox);
+    }
 
     boolean isEmpty() {
         return byId.isEmpty();
@@ -52,6 +67,7 @@ final class ShareCatalog {
     void put(CatalogEntry entry) {
         Mailbox mailbox = entry.mailbox();
         CatalogEntry before = byId.put(mailbox.id(), entry);
+        idsByNumber.put(mailbox.number(), mailbox.id());
         byOwner.computeIfAbsent(mailbox.user(), _ -> new ConcurrentSkipListMap<>())
                 .put(mailbox.name(), entry);
         for (String identifier : mailbox.acl().entries().keySet()) {
@@ -67,6 +83,7 @@ final class ShareCatalog {
     void remove(long mailboxId) {
         CatalogEntry before = byId.remove(mailboxId);
         if (before != null) {
+            idsByNumber.remove(before.mailbox().number(), mailboxId);
             unlist(before, Acl.NONE);
         }
     }

@@ -3,6 +3,7 @@ package org.posthouse.sharing;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Usage;
 import org.posthouse.mailstore.apply.ApplyResult;
@@ -42,6 +43,9 @@ enum StoreCall {
     BODY_PART(RemoteBodies::servePart),
     BODIES_KEPT((store, in, out) ->
             StoreCodec.list(out, store.bodies().kept(in.number(), in.number(), in.smallNumber()), StoreCodec::kept)),
+    BODY_ID((store, in, out) -> out.number(store.numbers().bodyId(0, in.number()))),
+    BODY_NUMBERS((store, in, out) ->
+            LongStream.of(StoreCodec.ids(in)).map(store.numbers()::ofBody).forEach(out::number)),
     SUMMARIES(StoreCall::summaries),
     KEEP_SUMMARIES(StoreCall::keepSummaries);
 

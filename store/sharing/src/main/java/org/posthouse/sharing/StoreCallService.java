@@ -17,6 +17,7 @@ import org.posthouse.mailstore.apply.ActionCodec;
 import org.posthouse.mailstore.apply.ApplyResult;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.index.Meta;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +84,9 @@ final class StoreCallService implements LinkService {
             return refusal(StoreException.Kind.OVERLOADED, "the owner of this mailbox does not offer " + topic);
         }
         Epoch epoch = store.enter();
+        if (store.source().group().level() < Meta.LEVEL_OF_MOVES) { // its numbers are not unique yet
+            throw new StoreException(StoreException.Kind.NOT_OPEN, server + " is still being upgraded");
+        }
         ByteWriter out = new ByteWriter().flag(true).number(epoch.generation());
         try {
             handlers.apply(server).answer(store, in, out);

@@ -2,7 +2,6 @@ package org.posthouse.imap.commands;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.posthouse.imap.Decoder;
 import org.posthouse.imap.ImapCommand;
 import org.posthouse.imap.ImapException.No;
@@ -14,8 +13,6 @@ import org.posthouse.imap.Visible;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Mailbox;
-import org.posthouse.mailstore.StoreException;
-import org.posthouse.mailstore.index.MessageRow;
 
 /// COPY and UID COPY (RFC 3501 section 6.4.7) with COPYUID (RFC 4315 section 3): all or nothing.
 record CopyCommand(boolean byUid) implements ImapCommand {
@@ -39,8 +36,10 @@ record CopyCommand(boolean byUid) implements ImapCommand {
         if (uids.isEmpty()) {
             return Completed.ok("No messages copied");
         }
-        Action.Copied copied = new Copies(session, uids, visible, false).make();
-        return session.mailboxes().waits(target.id()) ? AppendCommand.WAITS : new Completed(copyUid(copied), "COPY completed");
+        Action.Copied copied = new CopyChange(session, uids, visible, false).make();
+        return session.mailboxes().waits(target.id())
+                ? AppendCommand.WAITS
+                : new Completed(copyUid(copied), "COPY completed");
     }
 
     /// `COPYUID validity from to`, both sets in the order of the pairs.

@@ -1,15 +1,12 @@
 package org.posthouse.imap.commands;
 
-import org.posthouse.sharing.ClusterStores;
-import java.util.Optional;
-import org.posthouse.sharing.Patience;
-import org.posthouse.mailstore.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -24,6 +21,9 @@ import org.posthouse.imap.commands.ListOptions.Selection;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Annotation;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.Patience;
 
 /// LIST (RFC 3501 section 6.3.8, RFC 5258): with CHILDREN (RFC 3348), SPECIAL-USE (RFC 6154), and in one answer STATUS
 /// (RFC 5819), MYRIGHTS (RFC 8440) and METADATA (RFC 9590) of each mailbox.
@@ -188,7 +188,7 @@ final class ListCommand implements ImapCommand {
                     return visible;
                 });
             } catch (StoreException e) {
-                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
+                if (e.kind() != StoreException.Kind.NO_SUCH_MAILBOX && !e.isMoving()) {
                     throw e;
                 }
             }

@@ -11,7 +11,6 @@ import org.posthouse.imap.Visible;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
-import org.posthouse.mailstore.StoreException;
 
 /// MOVE and UID MOVE (RFC 6851): COPYUID first, then the EXPUNGEs, then OK.
 record MoveCommand(boolean byUid) implements ImapCommand {
@@ -35,7 +34,7 @@ record MoveCommand(boolean byUid) implements ImapCommand {
         if (uids.isEmpty()) {
             return Completed.ok("No messages moved");
         }
-        Action.Copied moved = new Copies(session, uids, target, true).make();
+        Action.Copied moved = new CopyChange(session, uids, target, true).make();
         if (session.mailboxes().waits(target.mailbox().id())) {
             session.out().untagged(AppendCommand.WAITS_UNTAGGED);
         } else if (!moved.from().isEmpty()) {

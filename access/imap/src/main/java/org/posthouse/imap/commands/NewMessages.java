@@ -1,6 +1,5 @@
 package org.posthouse.imap.commands;
 
-import org.posthouse.sharing.MessageTransfer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.posthouse.mailstore.MailStore.Upload;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.MessageTransfer;
 
 /// Reads the messages that APPEND and REPLACE bring: with flags and date, as a literal (`~{n}` too, RFC 3516), or
 /// put together from texts and URLs (CATENATE, RFC 4469). A message goes to the store as it comes in, but for binary

@@ -1,6 +1,5 @@
 package org.posthouse.imap.commands;
 
-import org.posthouse.sharing.MessageTransfer;
 import java.io.IOException;
 import org.posthouse.imap.Decoder;
 import org.posthouse.imap.ImapCommand;
@@ -14,9 +13,10 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.sharing.MessageTransfer;
 
-/// REPLACE and UID REPLACE (RFC 8508): a new message comes and an old one goes, in one change. Between two virtual servers it
-/// takes two, as a MOVE does ([Copies]).
+/// REPLACE and UID REPLACE (RFC 8508): a new message comes and an old one goes, in one change. Between two virtual
+/// servers it takes two, as a MOVE does ([CopyChange]).
 record ReplaceCommand(boolean byUid) implements ImapCommand {
 
     @Override
@@ -27,7 +27,7 @@ record ReplaceCommand(boolean byUid) implements ImapCommand {
         Selected selected = session.selected();
         UidSet old = selected.uids(selected.sequences(set, byUid));
         if (!session.store().messages(selected.mailboxId(), old).isEmpty()) { // the new one is on another server
-            Copies.remove(session, old);
+            CopyChange.remove(session, old);
         }
         // Before the news, so that the client knows which message is the new one (RFC 8508 section 3.1).
         session.out()

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.posthouse.fulltext.Needle;
 import org.posthouse.fulltext.SoughtText;
 import org.posthouse.fulltext.Where;
@@ -21,6 +22,8 @@ import org.posthouse.mailstore.OpenMessage;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.views.MailboxView;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.HomeServer;
 
 /// One run over a mailbox, most often the selected one. What is cheap to know is looked at first; rows are read by
 /// the batch, headers from summaries where these have the field, and bodies only where nothing else decides.
@@ -34,6 +37,7 @@ public final class Search {
     private final long nowSeconds = System.currentTimeMillis() / 1_000;
     private final Map<SequenceSet, UidSet> resolved = new HashMap<>();
     private final IdentityHashMap<Needle, SoughtText> texts = new IdentityHashMap<>();
+    private final IdentityHashMap<Needle, RemoteText> remoteTexts = new IdentityHashMap<>();
     private final Map<Integer, Integer> relevances = new HashMap<>(); // by sequence number, where below 100
     private boolean byModSeq;
 
@@ -250,6 +254,13 @@ public final class Search {
         }
 
         boolean contains(Needle text, Where where) throws IOException {
+            Optional<HomeServer> cluster = session.settings().sharing().cluster();
+            if (cluster.isPresent() && ClusterStores.isRemote(row.mailboxId())) {
+                return fits(remoteTexts
+                        .computeIfAbsent(
+                                text, _ -> new RemoteText(cluster.get().stores(), row.mailboxId(), text, where))
+                        .relevance(uid));
+            }
             return fits(texts.get(text).relevance(where, row.bodyId(), this::openAgain));
         }
 

@@ -1,6 +1,7 @@
 package org.posthouse.nntp.commands;
 
 import java.io.IOException;
+import org.posthouse.folders.PublicFolder;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.nntp.Article;
 import org.posthouse.nntp.Articles;
@@ -35,7 +36,7 @@ enum ArticleCommand {
             Articles.Found found = Articles.find(session, id);
             try (Article article =
                     found.in().open(found.in().row(found.number()).orElseThrow(Articles::unknownId))) {
-                reply(session.out(), 0, article);
+                reply(session.out(), found.in(), 0, article);
             }
         } else {
             byNumber(session, in);
@@ -50,42 +51,44 @@ enum ArticleCommand {
         MessageRow row = articles.row(named ? number : session.selection().current())
                 .orElseThrow(() -> named ? new NewsRefusal(423, "No article has that number") : Selection.noCurrent());
         try (Article article = articles.open(row)) {
-            session.selection().select(articles.id(), row.uid());
-            reply(session.out(), row.uid(), article);
+            session.selection().select(articles.folder(), row.uid());
+            reply(session.out(), articles, row.uid(), article);
         }
     }
 
-    private void reply(NewsReplies out, long number, Article article) throws IOException {
+    private void reply(NewsReplies out, Articles in, long number, Article article) throws IOException {
         out.line(code + " " + number + " " + article.messageId());
         switch (this) {
             case ARTICLE -> {
                 article.writeHead(out);
                 out.endLine();
-                body(out, article, 0);
+                body(out, in.folder(), article, 0);
             }
             case HEAD -> {
                 article.writeHead(out);
                 out.end();
             }
-            case BODY -> body(out, article, 0);
+            case BODY -> body(out, in.folder(), article, 0);
             case STAT -> {}
         }
     }
 
-    private static void body(NewsReplies out, Article article, long from) throws IOException {
+    private static void body(NewsReplies out, PublicFolder group, Article article, long from) throws IOException {
         MessageRow row = article.row();
-        article.writeBody(out, from, offset -> out.reached(() -> row.mailboxId() + " " + row.uid() + " " + offset));
+        article.writeBody(
+                out, from, offset -> out.reached(() -> group.mailbox().number() + " " + row.uid() + " " + offset));
         out.end();
     }
 
     /// Also with an article that was removed meanwhile: the store keeps it for a while.
     private static void goOn(NewsSession session) throws IOException {
         String[] place = session.out().place().split(" ", 3);
-        Newsgroup group = new Newsgroups(session).byId(Long.parseLong(place[0])).orElseThrow(Articles::unknownId);
+        Newsgroup group =
+                new Newsgroups(session).byNumber(Long.parseLong(place[0])).orElseThrow(Articles::unknownId);
         MessageRow row =
                 session.store().message(group.id(), Long.parseLong(place[1])).orElseThrow(Articles::unknownId);
         try (Article article = Articles.of(session, group).open(row)) {
-            body(session.out(), article, Long.parseLong(place[2]));
+            body(session.out(), group.folder(), article, Long.parseLong(place[2]));
         }
     }
 }

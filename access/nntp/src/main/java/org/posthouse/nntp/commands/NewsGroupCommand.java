@@ -38,7 +38,7 @@ final class NewsGroupCommand {
     }
 
     private static String select(NewsSession session, Newsgroup group, WaterMarks marks) {
-        session.selection().select(group.id(), marks.count() == 0 ? 0 : marks.low());
+        session.selection().select(group.folder(), marks.count() == 0 ? 0 : marks.low());
         return "211 " + marks.count() + " " + marks.low() + " " + marks.high() + " " + group.name();
     }
 }

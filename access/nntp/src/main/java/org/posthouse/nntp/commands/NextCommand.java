@@ -36,6 +36,6 @@ final class NextCommand {
         try (Article article = articles.open(row)) {
             session.out().line("223 " + row.uid() + " " + article.messageId());
         }
-        session.selection().select(articles.id(), row.uid());
+        session.selection().select(articles.folder(), row.uid());
     }
 }

@@ -6,6 +6,7 @@ import org.posthouse.nntp.ArticleRefusal;
 import org.posthouse.nntp.NewArticle;
 import org.posthouse.nntp.NewsArguments;
 import org.posthouse.nntp.NewsRefusal;
+import org.posthouse.nntp.NewsServer;
 import org.posthouse.nntp.NewsSession;
 import org.posthouse.nntp.NewsSite;
 
@@ -30,7 +31,11 @@ final class PostCommand {
         var author = new NewsSite.Sender(session.user(), session.address(), false);
         session.store().enter(); // fails for a user who was removed or disabled
         try {
-            if (!session.server().intake().injection().post(article, author, session.commandName(), repeated)) {
+            NewsServer server = session.server();
+            boolean filed = server.others().isPresent()
+                    ? server.others().get().post(session, article, author, repeated)
+                    : server.intake().injection().post(article, author, session.commandName(), repeated);
+            if (!filed) {
                 return "Article " + article.messageId() + " waits for a moderator";
             }
         } catch (ArticleRefusal e) {

@@ -81,7 +81,7 @@ record FolderClient(ClusterControl control, String only) {
                     .toList();
             servers = with.isEmpty() ? servers : with;
         }
-        return chosen(servers, "the people of one virtual server share a folder, and there are ", servers);
+        return chosen(servers, "a folder is stored on one virtual server, and there are ", servers);
     }
 
     private static <T> T chosen(List<T> all, String several, List<String> servers) throws IOException {

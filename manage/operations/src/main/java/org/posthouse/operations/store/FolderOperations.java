@@ -41,7 +41,7 @@ import org.posthouse.wire.LogText;
 /// `posthouse folder`: public folders.
 @Topic(
         name = "folder",
-        help = "Manage public folders, which the people of a virtual server share.",
+        help = "Manage public folders, which users share.",
         footer = {
             "%nExample:",
             "  posthouse folder create Sales --server vs1",
@@ -49,7 +49,7 @@ import org.posthouse.wire.LogText;
             "  posthouse folder address Sales sales@example.org"
         })
 public final class FolderOperations {
-    private static final String WHO = "A user, a list (its members), or anyone (every user of the virtual server).";
+    private static final String WHO = "A user, a list (its members), or anyone (see the setting grant-scope).";
     private static final String RECURSIVE = "Also in the folders below it.";
 
     record Where(
@@ -178,8 +178,8 @@ public final class FolderOperations {
             throw Failures.notFound("there is no user or list " + address);
         }
         if (!user.virtualServer().equals(folder.server())) {
-            throw Failures.refused(address + " is on " + user.virtualServer() + ", and only the people of "
-                    + folder.server() + " can open " + folder.name());
+            Failures.requireLevel(
+                    image, ClusterImage.ORGANISATION_LEVEL, "a grant to a user of another virtual server");
         }
         return address;
     }

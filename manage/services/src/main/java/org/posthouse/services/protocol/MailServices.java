@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,6 @@ import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.ServerScanner;
-import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Directory.LogIn;
@@ -65,6 +63,7 @@ import org.posthouse.services.scanning.ContentScanners;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
+import org.posthouse.sharing.ClusterStores;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.smtp.SmtpRole;
@@ -85,13 +84,6 @@ public final class MailServices {
 
     /// Property of `imap`: listen there, in TLS from the first byte.
     public static final String TLS_PORT = "tls-port";
-    private static final Setting<String> SHARED_ADMINISTRATORS = Setting.ofResource(
-                    "shared-administrators",
-                    "addresses, with commas between, of users who make and administer the mailboxes under Shared/",
-                    "",
-                    "|[^\\s,]+@[^\\s,]+(,[^\\s,]+@[^\\s,]+)*")
-            .live();
-
     private static final Setting<Boolean> FULL_TEXT = Setting.ofResource(
                     "full-text",
                     "whether each replica keeps an index of the words in messages, so that searches for text need"
@@ -154,6 +146,7 @@ public final class MailServices {
     private final IncomingChecks incoming;
     private final Outgoing outgoing;
     private final ContentScanners scanners;
+    private final ImapSharing sharing;
     private final LoginThrottle throttle;
     private final Map<String, ImapResource> imap = new ConcurrentHashMap<>();
     private final Map<String, SmtpResource> smtp = new ConcurrentHashMap<>();
@@ -177,7 +170,10 @@ public final class MailServices {
             Path texts,
             IncomingChecks incoming,
             Outgoing outgoing,
-            ContentScanners scanners) {
+            ContentScanners scanners,
+            ClusterStores stores) {
+        this.sharing = new ImapSharing(
+                stores, directory, name -> Optional.ofNullable(imap.get(name)).map(resource -> resource.settings));
         this.scanners = scanners;
         this.outgoing = outgoing;
         this.access = access;
@@ -247,7 +243,7 @@ public final class MailServices {
         List<Setting<?>> properties = List.of(
                 port(PORT, "a port to listen on, with STARTTLS; none to serve front ends only"),
                 port(TLS_PORT, "a port to listen on in TLS from the first byte"),
-                SHARED_ADMINISTRATORS,
+                ImapSharing.ADMINISTRATORS,
                 FULL_TEXT,
                 CAPABILITIES);
         return new Type("imap", "IMAP for clients, on ports of its own and for what front ends bring.", properties) {
@@ -356,23 +352,8 @@ public final class MailServices {
                 .capabilities(access.offered());
     }
 
-    /// Who shares mailboxes in a virtual server: its users, and those set as administrators.
-    private Sharing sharing(ServiceContext context) {
-        return new Sharing(address -> serves(context.virtualServer(), address), user -> Arrays.stream(
-                        context.get(SHARED_ADMINISTRATORS).split(","))
-                .flatMap(address -> Addresses.canonical(address).stream())
-                .anyMatch(user::equals));
-    }
-
-    private boolean serves(String virtualServer, String address) {
-        try {
-            return directory
-                    .enabled(address)
-                    .filter(user -> user.virtualServer().equals(virtualServer))
-                    .isPresent();
-        } catch (IOException e) {
-            throw new StoreException(Kind.OVERLOADED, "the directory does not answer now, try again", e);
-        }
+    ClusterStores stores() {
+        return sharing.stores();
     }
 
     abstract static class Type implements ResourceType<ServiceContext> {
@@ -448,6 +429,7 @@ public final class MailServices {
     private final class ImapResource extends Mail {
         private final ServiceContext context;
         private final FullText texts;
+        private final ImapSettings settings;
         private final ImapServer server;
         private final Future<?> reviews;
 
@@ -455,8 +437,9 @@ public final class MailServices {
             super(context, ClientProtocol.IMAP);
             this.context = context;
             texts = fullText(context, this::looksAlive);
-            ImapSettings usual = imapSettings(context.virtualServer(), sharing(context));
-            server = new ImapServer(usual.fullText(texts))
+            ImapSettings usual = imapSettings(context.virtualServer(), sharing.of(context));
+            settings = usual.fullText(texts);
+            server = new ImapServer(settings)
                     .appendBytesMax(() -> image.get().settings().get(MailSettings.MESSAGE_SIZE_MAX))
                     .offering(() -> usual.capabilities().with(context.get(CAPABILITIES)));
             for (int port : ports(context, PORT)) {

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ClientProtocol;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
@@ -14,11 +16,13 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.nntp.Intake;
 import org.posthouse.nntp.NewsServer;
+import org.posthouse.nntp.OtherServers;
 import org.posthouse.nntp.Overviews;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.session.Login;
 import org.posthouse.session.TicketRule;
+import org.posthouse.sharing.HomeServer;
 
 /// The resource type `news`.
 public final class NewsType extends SessionType {
@@ -39,6 +43,7 @@ public final class NewsType extends SessionType {
     private final Overviews overviews = new Overviews(Runtime.getRuntime().maxMemory() / 8);
     private final String node;
     private final NodeFeeds feeds;
+    private final Supplier<ClusterImage> image;
 
     public NewsType(String node, MailServices mail, NodeFeeds feeds, Supplier<ClusterImage> image) {
         super(
@@ -49,6 +54,7 @@ public final class NewsType extends SessionType {
                 image);
         this.node = node;
         this.feeds = feeds;
+        this.image = image;
     }
 
     /// A virtual server of a sample cluster, with news.
@@ -67,11 +73,12 @@ public final class NewsType extends SessionType {
     public Resource open(ServiceContext context) throws IOException {
         Intake intake = feeds.intake(context, mail.addresses());
         NewsServer server = new NewsServer(
-                mail.imapSettings(context.virtualServer()).rules(),
-                context.properties().get(PATH_NAME),
-                intake,
-                overviews,
-                InstantSource.system());
+                        mail.imapSettings(context.virtualServer()).rules(),
+                        context.properties().get(PATH_NAME),
+                        intake,
+                        overviews,
+                        InstantSource.system())
+                .across(new OtherServers(new HomeServer(mail.stores(), context.virtualServer()), this::pathName));
         return new Sessions(context, server, new MovedIn(mail.login(context)), NewsServer::farewell) {
             @Override
             void serving(boolean now) {
@@ -84,6 +91,15 @@ public final class NewsType extends SessionType {
     public void register(LinkServices services) {
         register(services, new NewsServer(mail.imapSettings(node).rules(), _ -> List.of()), NewsServer.NOT_OFFERED);
         services.register(NodeFeeds.KIND, LinkServices::nodesAndOperators, feeds);
+        OtherServers.offer(mail.stores(), feeds::online);
+    }
+
+    private Optional<String> pathName(String virtualServer) {
+        return Stream.ofNullable(image.get().virtualServers().get(virtualServer))
+                .flatMap(server -> server.resources().values().stream())
+                .filter(resource -> resource.type().equals(NewsOffer.TYPE))
+                .flatMap(resource -> Stream.ofNullable(resource.properties().get(PATH_NAME)))
+                .findFirst();
     }
 
     /// Nobody is passed on to an old server: that has a user's mail, and not the newsgroups.

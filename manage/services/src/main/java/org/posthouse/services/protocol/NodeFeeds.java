@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -90,6 +91,10 @@ public final class NodeFeeds implements LinkService {
             online.remove(virtualServer, intake);
             intake.end();
         }
+    }
+
+    Optional<Intake> online(String virtualServer) {
+        return Optional.ofNullable(online.get(virtualServer));
     }
 
     /// See [Intake#failing].

@@ -2,6 +2,7 @@ package org.posthouse.services.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +21,19 @@ public sealed interface FolderRequest {
     /// @return the folders that it is about, as they are afterwards
     /// @throws StoreException if it is refused
     List<PublicFolder> carryOut(MailStore store);
+
+    /// The name that it gives to a folder; `""` for none.
+    default String newName() {
+        return this instanceof Create create ? create.name : this instanceof Rename rename ? rename.to : "";
+    }
+
+    /// The same for a newsgroup.
+    default String newNewsgroup() {
+        Edit edit = this instanceof Create create
+                ? create.settings
+                : this instanceof Change change ? change.settings : Edit.NOTHING;
+        return Objects.requireNonNullElse(edit.newsgroup, "");
+    }
 
     /// A folder as operators see it.
     ///

@@ -20,11 +20,13 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.store.FolderRequest.Shown;
+import org.posthouse.sharing.ClusterStores;
 
 /// Carries a [FolderRequest] to the owner of a virtual server: stream `folders`, JSON both ways.
-public record FolderService(NodeAgent agent) implements LinkService {
+public record FolderService(NodeAgent agent, ClusterStores stores) implements LinkService {
     public static final String KIND = "folders";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -91,13 +93,36 @@ public record FolderService(NodeAgent agent) implements LinkService {
         try {
             MailStore store = owned.get();
             Epoch epoch = store.enter();
+            requireFree(request, stores.view(group, store));
             List<Shown> shown = request.carryOut(store).stream()
                     .map(folder -> Shown.of(server, group, store, folder, addresses(image.directory(), group, folder)))
                     .toList();
             store.confirm(epoch);
+            stores.publish(group);
             return new Reply(shown, "", false);
         } catch (StoreException e) {
             return Reply.failed(e.getMessage(), e.kind() == StoreException.Kind.NOT_OPEN);
+        }
+    }
+
+    /// All servers' folders form one tree, and their newsgroups one list.
+    ///
+    /// @param all the view of the whole cluster
+    private void requireFree(FolderRequest request, MailStore all) {
+        PublicMetadata folders = all.metadata().ofPublicFolders();
+        String top = request.newName().split("/", 2)[0];
+        requireOwn(folders.named(top), "there is a folder " + top);
+        String newsgroup = request.newNewsgroup();
+        requireOwn(folders.with(PublicMetadata.NEWSGROUP, newsgroup), "there is a newsgroup " + newsgroup);
+    }
+
+    private void requireOwn(Optional<PublicMetadata.Entries> holder, String what) {
+        if (holder.isPresent() && ClusterStores.isRemote(holder.get().id())) {
+            String group = stores.serverOf(holder.get().id());
+            String server = agent.image().names().getOrDefault(group, group);
+            throw new StoreException(
+                    StoreException.Kind.REFUSED,
+                    what + " on " + server + "; the public folders of all virtual servers form one tree");
         }
     }
 

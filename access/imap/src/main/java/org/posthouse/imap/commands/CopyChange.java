@@ -1,24 +1,24 @@
 package org.posthouse.imap.commands;
 
-import org.posthouse.imap.ImapException.No;
-import org.posthouse.mailstore.Action;
-import org.posthouse.mailstore.CommandId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import org.posthouse.imap.ImapException.No;
+import org.posthouse.imap.Mailboxes;
+import org.posthouse.imap.Session;
+import org.posthouse.imap.Visible;
+import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
-import org.posthouse.imap.Mailboxes;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.sharing.MessageTransfer;
-import java.util.Optional;
-import org.posthouse.imap.Session;
-import org.posthouse.mailstore.StoreException;
-import org.posthouse.mail.UidSet;
-import org.posthouse.imap.Visible;
 
 /// The change that COPY and MOVE make. Within a virtual server it is one action. Between two it is an append, which is
 /// the command's record, and for MOVE a removal that a repeat of the command makes up for.
-final class Copies {
+final class CopyChange {
     private final Session session;
     private final long from;
     private final UidSet uids;
@@ -27,7 +27,7 @@ final class Copies {
     private UidSet read = UidSet.EMPTY;
 
     /// @param uids of the selected mailbox
-    Copies(Session session, UidSet uids, Visible target, boolean move) {
+    CopyChange(Session session, UidSet uids, Visible target, boolean move) {
         this.session = session;
         this.from = session.selected().mailboxId();
         this.uids = uids;
@@ -59,7 +59,8 @@ final class Copies {
     /// From the selected mailbox. It bears repeating, and has no record, since the command has that of its append.
     static void remove(Session session, UidSet uids) {
         Action.Remove remove = new Action.Remove(session.selected().mailboxId(), uids);
-        Action.Expunged _ = session.store().execute(CommandId.NONE, remove, session.limits().commitDeadline());
+        Action.Expunged _ =
+                session.store().execute(CommandId.NONE, remove, session.limits().commitDeadline());
     }
 
     private Object change() throws IOException {
@@ -84,7 +85,8 @@ final class Copies {
         read = UidSet.of(rows.stream().mapToLong(MessageRow::uid).toArray());
         session.progress().begin(rows.size());
         Action.Append append = MessageTransfer.prepare(
-                store, rows, to, flags -> Mailboxes.settable(flags, target.rights()), () -> session.progress().step(1));
+                store, rows, to, flags -> Mailboxes.settable(flags, target.rights()), () -> session.progress()
+                        .step(1));
         return session.execute(append);
     }
 }

@@ -1,0 +1,119 @@
+package org.posthouse.sharing;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.ObjectNumbers;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.index.MessageRow;
+
+/// Finds mailboxes and bodies by their numbers on any server, for one [ClusterStore].
+final class ClusterNumbers extends ObjectNumbers {
+    private static final int BATCH_MAX = 1_024;
+
+    private final ClusterStore store;
+    private final ClusterStores stores;
+    private final String home;
+    private volatile long[] lastRead = {};
+    private volatile Map<Long, Long> fetched = Map.of();
+
+    ClusterNumbers(ClusterStore store, ClusterStores stores, String home, StoreSource source) {
+        super(source);
+        this.store = store;
+        this.stores = stores;
+        this.home = home;
+    }
+
+    /// Of other servers, only shared mailboxes are found.
+    ///
+    /// @throws StoreException [StoreException#moving] while it may be between two servers
+    @Override
+    public long mailboxId(long number) {
+        long own = super.mailboxId(number);
+        boolean moving = false;
+        try {
+            if (own != 0 && store.mailbox(own).isPresent()) {
+                return own;
+            }
+        } catch (StoreException e) {
+            if (!e.isMoving()) {
+                throw e;
+            }
+            moving = true;
+        }
+        for (PeerServer server : stores.others(home)) {
+            Optional<Mailbox> listed = server.catalog().numbered(number);
+            if (listed.isPresent()) {
+                return server.tag() | listed.get().id();
+            }
+            moving |= own == 0 && !server.catalog().isKnown();
+        }
+        if (moving
+                || stores.departures().current().stream()
+                        .anyMatch(each -> each.mailbox().number() == number)) {
+            throw StoreException.moving();
+        }
+        return own;
+    }
+
+    /// The mailbox' server is asked first; URLFETCH may have named a body on any.
+    @Override
+    public long bodyId(long mailboxId, long number) {
+        Optional<PeerServer> first = store.server(mailboxId);
+        long id = bodyId(first, number);
+        if (id == 0 && first.isPresent()) {
+            id = bodyId(Optional.empty(), number);
+        }
+        for (Iterator<PeerServer> others = stores.others(home).iterator(); id == 0 && others.hasNext(); ) {
+            Optional<PeerServer> other = Optional.of(others.next());
+            id = Patience.briefly(() -> bodyId(other, number)).orElse(0L);
+        }
+        return id;
+    }
+
+    private long bodyId(Optional<PeerServer> server, long number) {
+        if (server.isEmpty()) {
+            return super.bodyId(0, number);
+        }
+        long id = server.get()
+                .call(StoreCall.BODY_ID.name(), new ByteWriter().number(number))
+                .number();
+        return id == 0 ? 0 : server.get().tag() | id;
+    }
+
+    /// Rows of another server were read. If one's number is wanted, those of the next ones will be too.
+    void read(List<MessageRow> rows) {
+        lastRead = rows.stream().mapToLong(MessageRow::bodyId).toArray();
+    }
+
+    @Override
+    public long ofBody(long bodyId) {
+        if (!ClusterStores.isRemote(bodyId)) {
+            return super.ofBody(bodyId);
+        }
+        Map<Long, Long> known = fetched;
+        if (!known.containsKey(bodyId)) {
+            List<Long> ids = LongStream.concat(
+                            LongStream.of(bodyId), LongStream.of(lastRead).dropWhile(id -> id != bodyId))
+                    .limit(BATCH_MAX)
+                    .boxed()
+                    .toList();
+            ByteWriter request = new ByteWriter();
+            StoreCodec.list(request, ids, (to, id) -> to.number(ClusterStores.nativeId(id)));
+            ByteReader in = stores.remote(bodyId).call(StoreCall.BODY_NUMBERS.name(), request);
+            known = new HashMap<>();
+            for (long id : ids) {
+                known.put(id, in.number());
+            }
+            fetched = known;
+        }
+        return known.get(bodyId);
+    }
+}
