@@ -203,8 +203,12 @@ final class StoreNames {
             case Action.Welcome a -> new Action.Welcome(storedSurely(a.user()), a.uses());
             case Action.Heard _, Action.StoreFlags _, Action.Copy _, Action.Move _, Action.Expunge _ -> action;
             case Action.ClaimRecent _, Action.Remember _, Action.Remove _, Action.Forget _ -> action;
-            case Action.DropUser _, Action.SetHold _, Action.Purge _, Action.HandOver _, Action.Restore _ ->
-                action; // are in the store's names
+            case Action.MoveMail _,
+                    Action.DropUser _,
+                    Action.SetHold _,
+                    Action.Purge _,
+                    Action.HandOver _,
+                    Action.Restore _ -> action; // are in the store's names
         };
     }
 

@@ -17,6 +17,7 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.change.MailFlowEvent;
+import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.MailPropertySet;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.ProviderEvent;
@@ -33,6 +34,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.moves.MailMoves;
 
 /// Virtual servers that were renamed.
 ///
@@ -105,7 +107,7 @@ public final class GroupNames {
                 in.settings(),
                 in.frontEnds(),
                 in.mailFlow(),
-                in.registry());
+                MailMoves.renamed(in.registry(), this::name));
     }
 
     private static DirectoryImage.User on(DirectoryImage.User user, UnaryOperator<String> renaming) {
@@ -165,6 +167,7 @@ public final class GroupNames {
             // Where nodes give these, they name no virtual server.
             case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
             case PublicAddressCommand _, SetSite _, UserImportCommand _, UpdateRegistry _ -> command;
+            case MailMoveCommand _ -> command; // A node names a move by its key.
             case ScanCommand.AddScanRule _, ScanCommand.RemoveScanRule _, ScanCommand.ReportEngine _ -> command;
             // An LDAP entry names its virtual server as operators do.
             case ProviderCommand.SetLdap _, ProviderCommand.SetOidc _, ProviderCommand.SyncLdapUsers _ -> command;
@@ -261,7 +264,8 @@ public final class GroupNames {
             case Event.AliasPut _, Event.AliasRemoved _, Event.DomainSet _ -> event;
             case Event.ClusterPropertySet _, Event.Validated _ -> event;
             case Event.OfFrontEnd _, AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _ -> event;
-            case MailPropertySet _, SiteSet _, PublicAddressEvent _, RegistryUpdated _ -> event;
+            case MailPropertySet _, SiteSet _, PublicAddressEvent _ -> event;
+            case RegistryUpdated e -> MailMoves.renamed(e, by);
             // An engine is known by a number; its name is only for the history.
             case ScanEvent.ScanRulesSet _, ScanEvent.EngineReported _ -> event;
             // A backup has storage groups' names.

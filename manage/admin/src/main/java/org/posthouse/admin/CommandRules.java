@@ -15,6 +15,7 @@ import org.posthouse.cluster.change.AcmeCommand;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.MailFlowCommand;
+import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.RestoreCommand;
@@ -108,7 +109,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ -> Stream.of(Needs.CLUSTER);
             case Command.Internal _, Command.OfGroup _, Command.OfResource _ -> Stream.of(Needs.CLUSTER);
             case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
-            case AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
+            case AcmeCommand _, MailFlowCommand _, MailMoveCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);
         };
     }

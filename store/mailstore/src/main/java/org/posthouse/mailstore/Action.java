@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.move.MoveStep;
 
 /// One user action: one deciding log entry. `R` is its result. The owner resolves what the client said (sequence
 /// numbers, names) before; apply checks only what may have changed since. A new action joins a topic, and the
@@ -422,6 +423,9 @@ public sealed interface Action<R> {
     ///
     /// @param user the stored name
     record SetHold(String user, boolean held) implements OfAccounts<Done> {}
+
+    /// A step of a move to another virtual server. `GONE` if a later attempt has begun.
+    record MoveMail(MoveScope scope, long attempt, MoveStep step) implements OfAccounts<Done> {}
 
     /// The front end needs a session's records no more.
     record Forget(UUID session) implements Action<Done> {}

@@ -1,6 +1,7 @@
 package org.posthouse.mailstore;
 
 import java.util.UUID;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.mailstore.Action.Came;
 import org.posthouse.mailstore.Action.Placed;
 import org.posthouse.mailstore.apply.Expiry;
@@ -122,5 +123,19 @@ public record DeliveryLedger(Work work, Action.Deliver action, long content) {
         ByteReader in = new ByteReader(record);
         long _ = in.fixed64();
         return in.number() == 0 || in.atEnd() ? null : new UUID(in.fixed64(), in.fixed64());
+    }
+
+    /// A record with another name for the mailbox in it, if it has one.
+    public static byte[] withMailbox(byte[] record, LongUnaryOperator renaming) {
+        ByteReader in = new ByteReader(record);
+        long content = in.fixed64();
+        return in.number() != 0
+                ? record
+                : new ByteWriter(32)
+                        .fixed64(content)
+                        .number(0)
+                        .number(renaming.applyAsLong(in.number()))
+                        .number(in.number())
+                        .done();
     }
 }

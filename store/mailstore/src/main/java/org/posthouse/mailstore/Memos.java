@@ -68,6 +68,11 @@ public class Memos {
         return USER_TABLE + storedAs;
     }
 
+    /// The stored name of the user whose table it is.
+    public static Optional<String> userOf(String table) {
+        return isUserTable(table) ? Optional.of(table.substring(USER_TABLE.length())) : Optional.empty();
+    }
+
     public static boolean isUserTable(String table) {
         return table.startsWith(USER_TABLE);
     }

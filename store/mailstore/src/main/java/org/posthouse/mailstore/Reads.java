@@ -183,7 +183,7 @@ public final class Reads {
         return Optional.ofNullable(row).filter(found -> !found.dead);
     }
 
-    static List<String> subscriptions(Index.View view, String user) {
+    public static List<String> subscriptions(Index.View view, String user) {
         List<String> names = new ArrayList<>();
         byte[] prefix = Keys.named(Keys.SUBSCRIPTION, user, "");
         view.scan(prefix, prefix, (key, _) -> names.add(Keys.nameOf(key, user)));

@@ -63,6 +63,9 @@ public final class DiskUpdate {
     }
 
     private static Step step(MailStore store, String user, AccountRows.Snapshot snapshot, int max) throws IOException {
+        if (snapshot.inFlux()) {
+            return Step.DONE;
+        }
         SortedMap<Long, MailboxFeed> feeds = new TreeMap<>();
         snapshot.mailboxes().forEach(feed -> feeds.put(feed.id(), feed));
         AccountRows.Version version = snapshot.version();

@@ -26,6 +26,7 @@ public sealed interface Command {
                     AcmeCommand,
                     AddressingCommand,
                     MailFlowCommand,
+                    MailMoveCommand,
                     ProviderCommand,
                     PublicAddressCommand,
                     UserImportCommand,

@@ -14,6 +14,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.MailFlowCommand;
+import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.RestoreCommand;
@@ -79,7 +80,7 @@ public final class DirectoryBatch {
                     case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;
                     case AccessCommand _, AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> OTHER;
                     case PublicAddressCommand _, RestoreCommand _, ScanCommand _, UpdateRegistry _ -> OTHER;
-                    case SetSite _, UserImportCommand _ -> OTHER;
+                    case SetSite _, MailMoveCommand _, UserImportCommand _ -> OTHER;
                 };
         decision.events().forEach(this::note);
         return decision.reply().accepted() ? "" : decision.reply().message();

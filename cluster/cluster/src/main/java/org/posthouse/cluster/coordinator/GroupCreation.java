@@ -23,6 +23,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.flow.Scanning;
+import org.posthouse.cluster.moves.MailMoves;
 
 /// Decides which virtual servers there are.
 ///
@@ -292,6 +293,10 @@ final class GroupCreation {
                     + (users.size() > USERS_NAMED ? " and " + (users.size() - USERS_NAMED) + " more users" : "")
                     + "; 'posthouse user remove ADDRESS' first. Their mail is removed with it,"
                     + " so copy what you want to keep");
+        }
+        if (MailMoves.open(image)
+                .anyMatch(move -> move.from().equals(name) || move.to().equals(name))) {
+            return Coordinator.refused("mail is moving from or to " + name + "; see 'posthouse user moves'");
         }
         for (DirectoryImage.Removed removed : image.directory().removed().values()) {
             if (removed.user().virtualServer().equals(name)

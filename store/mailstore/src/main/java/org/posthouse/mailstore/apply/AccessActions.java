@@ -9,6 +9,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Limits;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.Keys;
@@ -68,10 +69,15 @@ public final class AccessActions {
         MailboxRow parent = slash < 0 ? null : work.mailbox(mailbox.user, mailbox.name.substring(0, slash));
         if (parent != null) {
             mailbox.acl = parent.acl;
-            for (String identifier : mailbox.acl.entries().keySet()) {
-                if (grants(mailbox, identifier)) {
-                    work.rows.put(Keys.grant(identifier, mailbox.id), GRANTED);
-                }
+            list(work, mailbox);
+        }
+    }
+
+    /// Has a mailbox found by those whom its list names.
+    static void list(Work work, MailboxRow mailbox) {
+        for (String identifier : mailbox.acl.entries().keySet()) {
+            if (grants(mailbox, identifier)) {
+                work.rows.put(Keys.grant(identifier, mailbox.id), GRANTED);
             }
         }
     }
@@ -93,6 +99,7 @@ public final class AccessActions {
         }
         MailboxRow mailbox = action.mailboxId() == 0 ? null : work.mailbox(action.mailboxId());
         if (mailbox == null) {
+            MoveActions.requireHere(work, MoveScope.ofUser(action.user()));
             work.concerns(0L);
         }
         for (Annotation each : action.entries()) {

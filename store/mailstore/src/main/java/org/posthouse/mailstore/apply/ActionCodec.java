@@ -49,6 +49,7 @@ import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.move.MoveCodec;
 
 /// Actions as bytes, in two parts. The first is what the client asked, bodies by length and checksum: its hash
 /// tells a repeat from another command. The second is what the owner added and a repeat through another owner
@@ -96,6 +97,7 @@ public final class ActionCodec {
     private static final int UNDELETE = 32;
     private static final int PURGE = 33;
     private static final int SET_HOLD = 35;
+    private static final int MOVE_MAIL = 36;
 
     private static final int IMPORT = 40;
     private static final int RESTORE = 50;
@@ -178,6 +180,10 @@ public final class ActionCodec {
             case DropUrlKeys drop -> dropUrlKeys(drop, asked.octet(DROP_URL_KEYS));
             case Welcome welcome -> welcome(welcome, asked);
             case Action.SetHold hold -> asked.octet(SET_HOLD).text(hold.user()).flag(hold.held());
+            case Action.MoveMail move -> {
+                asked.octet(MOVE_MAIL);
+                MoveCodec.encode(move, rest);
+            }
             case DropUser drop -> asked.octet(DROP_USER).text(drop.user());
             case HandOver over -> handOver(over, asked.octet(HAND_OVER));
             case Forget forget -> uuid(asked.octet(FORGET), forget.session());
@@ -347,6 +353,7 @@ public final class ActionCodec {
             case Action.AsReader<?> as -> bodyBytes(as.action());
             case Action.Import batch ->
                 ImportActions.bodyBytes(batch) + FRAME_BYTES * batch.messages().size();
+            case Action.MoveMail move -> MoveCodec.bodyBytes(move.step());
             case Action.Heard _, Action.Passed _, Action.Note _, Action.StoreFlags _, Action.Copy _, Action.Move _ -> 0;
             case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.OfMailboxes<?> _ -> 0;
             case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Undelete _, Action.Purge _ -> 0;
@@ -445,6 +452,7 @@ public final class ActionCodec {
             case DROP_URL_KEYS -> new DropUrlKeys(asked.uids(), asked.text());
             case WELCOME -> new Welcome(asked.text());
             case WELCOME_WITH -> welcome(asked);
+            case MOVE_MAIL -> MoveCodec.decode(rest);
             case SET_HOLD -> new Action.SetHold(asked.text(), asked.flag());
             case DROP_USER -> new DropUser(asked.text());
             case HAND_OVER -> new HandOver(asked.text(), asked.text(), asked.text());

@@ -3,6 +3,7 @@ package org.posthouse.mailstore.apply;
 import java.util.stream.Stream;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.index.Meta;
+import org.posthouse.mailstore.move.MoveStep;
 
 /// What the owner has to know of an action apart from what it does.
 public final class ActionRules {
@@ -20,6 +21,7 @@ public final class ActionRules {
             case Action.Remove _ -> Meta.LEVEL_OF_REMOVE;
             case Action.Undelete _ -> Meta.LEVEL_OF_UNDELETE;
             case Action.SetHold _ -> Meta.LEVEL_OF_HOLDS;
+            case Action.MoveMail _ -> Meta.LEVEL_OF_MOVES;
             case Action.Deliver _, Action.Heard _, Action.Enqueue _, Action.Passed _, Action.Append _ -> 1;
             case Action.Replace _, Action.StoreFlags _, Action.Copy _, Action.Move _, Action.Expunge _ -> 1;
             case Action.ClaimRecent _, Action.Create _, Action.Delete _, Action.Rename _, Action.Subscribe _ -> 1;
@@ -40,6 +42,7 @@ public final class ActionRules {
             case Action.Subscribe _, Action.SetAcl _, Action.MakeUrlKey _, Action.DropUrlKeys _ -> false;
             case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Purge _, Action.Restore _ -> false;
             case Action.Forget _, Action.SetHold _ -> false;
+            case Action.MoveMail move -> move.step() instanceof MoveStep.Ranges;
             case Action.Remember remember ->
                 remember.memos().values().stream().anyMatch(value -> value.length() > SMALL_MEMO_CHARS_MAX);
         };
@@ -61,7 +64,7 @@ public final class ActionRules {
             case Action.Rename _, Action.SetAcl _, Action.Annotate _, Action.MakeUrlKey _ -> Stream.empty();
             case Action.DropUrlKeys _, Action.Welcome _, Action.DropUser _, Action.HandOver _ -> Stream.empty();
             case Action.Undelete _, Action.Purge _, Action.Restore _, Action.Remember _ -> Stream.empty();
-            case Action.Forget _, Action.SetHold _, Action.AsReader<?> _ -> Stream.empty();
+            case Action.Forget _, Action.SetHold _, Action.MoveMail _, Action.AsReader<?> _ -> Stream.empty();
         };
     }
 
@@ -69,6 +72,7 @@ public final class ActionRules {
     public static boolean changesAccess(Action<?> action) {
         return switch (action) {
             case Action.SetAcl _, Action.HandOver _ -> true;
+            case Action.MoveMail move -> move.step() instanceof MoveStep.Signal;
             case Action.OfDelivery<?> _, Action.OfMessages<?> _, Action.Create _, Action.Delete _ -> false;
             case Action.Rename _, Action.Subscribe _, Action.Annotate _, Action.MakeUrlKey _, Action.SetHold _ -> false;
             case Action.DropUrlKeys _, Action.Welcome _, Action.DropUser _, Action.Import _, Action.Undelete _ -> false;

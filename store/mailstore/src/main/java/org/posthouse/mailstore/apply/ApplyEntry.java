@@ -4,6 +4,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.Meta;
@@ -106,7 +107,13 @@ public final class ApplyEntry {
             case Action.Deliver deliver -> MessageActions.deliver(work, deliver);
             case Action.Enqueue enqueue -> TransportQueue.enqueue(work, enqueue);
             case Action.Passed passed -> TransportQueue.passed(work, passed);
-            case Action.Remember remember -> Memos.apply(work, remember);
+            case Action.Remember remember -> {
+                Memos.userOf(remember.table()).ifPresent(user -> {
+                    MoveActions.requireHere(work, MoveScope.ofUser(user));
+                    work.concernsRecordsOf(user);
+                });
+                yield Memos.apply(work, remember);
+            }
             case Action.Note note -> TransportQueue.note(work, note);
             case Action.Restore restore -> RestoreActions.apply(work, restore);
             case Action.Heard heard -> RetryDetection.heard(work, heard);
@@ -135,6 +142,7 @@ public final class ApplyEntry {
             case Action.DropUrlKeys drop -> UrlKeys.drop(work, drop);
             case Action.Welcome welcome -> MailboxActions.welcome(work, welcome);
             case Action.SetHold hold -> HoldActions.apply(work, hold);
+            case Action.MoveMail move -> MoveActions.apply(work, move);
             case Action.DropUser drop -> UserActions.drop(work, drop);
             case Action.HandOver over -> UserActions.handOver(work, over);
             case Action.Forget forget -> SessionRecords.forget(work, forget.session());

@@ -2,6 +2,7 @@ package org.posthouse.mailstore.apply;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.Appended;
@@ -111,6 +112,20 @@ public final class ApplyResult {
             case DONE -> new Done();
             case NUMBER -> in.number();
             default -> throw new IllegalArgumentException("unknown result type " + tag);
+        };
+    }
+
+    /// A result with other names for the mailboxes in it.
+    static byte[] withMailboxes(byte[] answer, LongUnaryOperator renaming) {
+        return switch (decode(answer)) {
+            case Appended was ->
+                result(new Appended(renaming.applyAsLong(was.mailboxId()), was.uidValidity(), was.uids()));
+            case Created was -> result(new Created(renaming.applyAsLong(was.mailboxId()), was.uidValidity()));
+            case Delivered was ->
+                result(new Delivered(was.placed().stream()
+                        .map(each -> new Placed(renaming.applyAsLong(each.mailboxId()), each.uid(), each.came()))
+                        .toList()));
+            default -> answer;
         };
     }
 

@@ -13,6 +13,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Deletion;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
@@ -20,6 +21,7 @@ import org.posthouse.mailstore.index.FlagWord;
 import org.posthouse.mailstore.index.FlagWords;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
+import org.posthouse.mailstore.index.MoveMark;
 import org.posthouse.mailstore.index.Rows;
 
 /// Applies what makes, restores and purges a [Deletion].
@@ -28,7 +30,7 @@ public final class DeletionActions {
     public static final int MESSAGES_MAX = 1000;
 
     /// Deletions that one entry can make.
-    static final int PER_ENTRY = 256;
+    public static final int PER_ENTRY = 256;
 
     /// What rows weigh besides a body, so that empty messages and mailboxes are limited too.
     private static final int ROW_WEIGHT = 1024;
@@ -99,18 +101,23 @@ public final class DeletionActions {
     }
 
     private static void add(Work work, MailboxRow mailbox, int ordinal, UidSet uids, long weight) {
-        Deletion deletion = new Deletion(
-                mailbox.user,
-                work.entryIndex * PER_ENTRY + ordinal,
-                mailbox.id,
-                uids,
-                weight,
-                work.seconds(),
-                work.meta.elapsedMillis);
-        byte[] key = Deletion.key(mailbox.user, deletion.number());
+        add(
+                work,
+                new Deletion(
+                        mailbox.user,
+                        work.entryIndex * PER_ENTRY + ordinal,
+                        mailbox.id,
+                        uids,
+                        weight,
+                        work.seconds(),
+                        work.meta.elapsedMillis));
+    }
+
+    static void add(Work work, Deletion deletion) {
+        byte[] key = Deletion.key(deletion.user(), deletion.number());
         work.rows.insert(key, deletion.encode());
         work.rows.insert(deletion.queueKey(), key);
-        count(work, mailbox.user, weight);
+        count(work, deletion.user(), deletion.weight());
     }
 
     private static Deletion.Total total(Work work, String user) {
@@ -135,7 +142,7 @@ public final class DeletionActions {
 
     static Action.Done purge(Work work, Action.Purge action) {
         action.deletions().forEach((number, user) -> find(work, user, number).ifPresent(deletion -> {
-            if (HoldActions.blocksPurge(work, user)) {
+            if (HoldActions.blocksPurge(work, user) || isFrozen(work, deletion)) {
                 return;
             }
             if (deletion.wholeMailbox()) {
@@ -148,7 +155,13 @@ public final class DeletionActions {
         return new Action.Done();
     }
 
-    private static void reduce(Work work, Deletion from, UidSet uids, long weight) {
+    private static boolean isFrozen(Work work, Deletion deletion) {
+        MailboxRow folder = Mailbox.communal(deletion.user()) ? work.mailboxOrDead(deletion.mailboxId()) : null;
+        MoveScope scope = MoveScope.of(deletion.user(), folder == null ? "" : folder.name);
+        return MoveActions.mark(work, scope).state() == MoveMark.State.FROZEN;
+    }
+
+    static void reduce(Work work, Deletion from, UidSet uids, long weight) {
         byte[] key = Deletion.key(from.user(), from.number());
         if (weight == from.weight()) {
             work.rows.delete(key);
@@ -176,6 +189,9 @@ public final class DeletionActions {
         Deletion deletion = find(work, action.user(), action.deletion())
                 .filter(found -> found.number() >= total(work, action.user()).floor())
                 .orElseThrow(DeletionActions::gone);
+        if (isFrozen(work, deletion)) {
+            throw StoreException.moving();
+        }
         MailboxRow from =
                 Optional.ofNullable(work.mailboxOrDead(deletion.mailboxId())).orElseThrow(DeletionActions::gone);
         long firstMade = work.meta.mailboxNext;

@@ -11,6 +11,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Deletion;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Limits;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.DeletedRow;
 import org.posthouse.mailstore.index.FlagWord;
@@ -31,6 +32,7 @@ final class HoldActions {
 
     static Action.Done apply(Work work, Action.SetHold action) {
         String user = action.user();
+        MoveActions.requireHere(work, MoveScope.ofUser(user));
         if (!action.held()) {
             work.rows.delete(key(user));
             return UserActions.drop(work, HeldMail.account(user));
@@ -41,7 +43,8 @@ final class HoldActions {
             String[] position = state.split(" ");
             List<DeletedRow> batch =
                     DeletedRow.read(work.index, user, Long.parseLong(position[0]), Long.parseLong(position[1]), BATCH);
-            batch.forEach(row -> preserveDeleted(work, user, row));
+            batch.forEach(row -> preserveDeleted(
+                    work, DeletionActions.find(work, user, row.deletion()).orElseThrow(), row));
             String next = batch.size() < BATCH
                     ? HeldMail.COMPLETE
                     : batch.getLast().deletion() + " " + batch.getLast().uid();
@@ -50,7 +53,7 @@ final class HoldActions {
         return new Action.Done();
     }
 
-    private static byte[] key(String user) {
+    static byte[] key(String user) {
         return Keys.named(Keys.MEMO, HeldMail.TABLE, HeldMail.STATES.storedKey(user));
     }
 
@@ -100,8 +103,17 @@ final class HoldActions {
         }
     }
 
-    private static void preserveDeleted(Work work, String user, DeletedRow deleted) {
-        Deletion deletion = DeletionActions.find(work, user, deleted.deletion()).orElseThrow();
+    /// A deletion that comes from another store after the hold began here.
+    static void preserveArrived(Work work, Deletion deletion) {
+        if (state(work, deletion.user()).isPresent()) {
+            DeletedRow.read(work.index, deletion, 0, row -> {
+                preserveDeleted(work, deletion, row);
+                return true;
+            });
+        }
+    }
+
+    private static void preserveDeleted(Work work, Deletion deletion, DeletedRow deleted) {
         MailboxRow from = work.mailboxOrDead(deletion.mailboxId());
         boolean whole = deletion.wholeMailbox();
         byte[] row = work.index.get(Keys.message(whole ? Keys.MESSAGE : Keys.GONE, from.id, deleted.uid()));

@@ -7,6 +7,7 @@ import org.posthouse.mailstore.Action.Created;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.ByteReader;
@@ -32,6 +33,7 @@ final class MailboxActions {
             if (user.isEmpty() || user.indexOf('\0') >= 0) {
                 throw new StoreException(Kind.REFUSED, "not a user: '" + user + "'");
             }
+            MoveActions.requireHere(work, MoveScope.ofUser(user));
             work.user(user, Rows.UserRow.NONE);
             make(work, user, MailboxNameRules.INBOX, "");
         }
@@ -48,6 +50,7 @@ final class MailboxActions {
     }
 
     static MailboxRow make(Work work, String user, String name, String specialUse) {
+        requireFree(work, user, name);
         Rows.UserRow row = work.user(user);
         if (row.mailboxes() >= Limits.MAILBOXES_MAX) {
             throw new StoreException(Kind.LIMIT, "a user has " + Limits.MAILBOXES_MAX + " mailboxes at most");
@@ -64,6 +67,13 @@ final class MailboxActions {
         work.add(mailbox);
         work.rows.put(Keys.named(Keys.NAME, user, name), idValue(mailbox.id));
         return mailbox;
+    }
+
+    /// A top-level folder that is moving keeps its name, although it is hidden.
+    static void requireFree(Work work, String user, String name) {
+        if (Mailbox.communal(user)) {
+            MoveActions.requireHere(work, MoveScope.of(user, name));
+        }
     }
 
     static byte[] idValue(long id) {
@@ -106,6 +116,7 @@ final class MailboxActions {
     private static MailboxRow existing(Work work, String user, String name) {
         MailboxRow mailbox = work.mailbox(user, name);
         if (mailbox == null) {
+            requireFree(work, user, name);
             throw new StoreException(Kind.NO_SUCH_MAILBOX, "there is no such mailbox");
         }
         return mailbox;
@@ -141,7 +152,7 @@ final class MailboxActions {
         work.queue(Expiry.DEAD_MAILBOX, idValue(mailbox.id));
     }
 
-    private static void hide(Work work, MailboxRow mailbox) {
+    static void hide(Work work, MailboxRow mailbox) {
         mailbox.dead = true;
         AccessActions.withdraw(work, mailbox);
         work.rows.delete(Keys.named(Keys.NAME, mailbox.user, mailbox.name));
@@ -155,6 +166,7 @@ final class MailboxActions {
         MailboxRow mailbox = existing(work, user, from);
         refuseExisting(work, user, to);
         refuseInbox(user, to);
+        requireFree(work, user, to);
         if (from.equals(MailboxNameRules.INBOX)) {
             makeParents(work, user, to);
             MailboxRow made = make(work, user, to, "");

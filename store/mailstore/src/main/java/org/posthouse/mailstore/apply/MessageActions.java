@@ -40,10 +40,10 @@ final class MessageActions {
     // ---- new bodies
 
     /// A body about to get its row.
-    private record Arrived(long bodyId, long length, int crc32c) {}
+    record Arrived(long bodyId, long length, int crc32c) {}
 
     /// Refuses a body that cannot be stored, before anything is written.
-    private static void check(Work work, NewBody body) {
+    static void check(Work work, NewBody body) {
         switch (body) {
             case NewBody.Inline inline -> {
                 if (inline.length() > Limits.INLINE_BYTES_MAX) {
@@ -63,7 +63,7 @@ final class MessageActions {
         }
     }
 
-    private static Arrived arrive(Work work, NewBody body) {
+    static Arrived arrive(Work work, NewBody body) {
         return switch (body) {
             case NewBody.Inline inline -> {
                 int crc32c = Hashes.crc32c(inline.bytes());
@@ -206,6 +206,7 @@ final class MessageActions {
         MailboxActions.ensureUser(work, user);
         MailboxRow mailbox = work.mailbox(user, MailboxNameRules.canonical(name));
         if (mailbox == null) {
+            MailboxActions.requireFree(work, user, name);
             throw new StoreException(Kind.NO_SUCH_MAILBOX, "there is no such mailbox");
         }
         return mailbox;

@@ -2,8 +2,10 @@ package org.posthouse.mailstore.apply;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.Limits;
@@ -36,7 +38,10 @@ public final class RetryDetection {
     }
 
     private static List<Note> notes(Work work, byte[] key) {
-        byte[] value = work.rows.get(key);
+        return notes(work.rows.get(key));
+    }
+
+    private static List<Note> notes(byte[] value) {
         List<Note> notes = new ArrayList<>();
         if (value != null) {
             ByteReader in = new ByteReader(value);
@@ -48,16 +53,48 @@ public final class RetryDetection {
     }
 
     private static void write(Work work, byte[] key, List<Note> notes) {
+        work.rows.put(key, encode(notes));
+    }
+
+    /// Null for none.
+    private static byte[] encode(List<Note> notes) {
         if (notes.isEmpty()) {
-            work.rows.delete(key);
-            return;
+            return null;
         }
         ByteWriter out = new ByteWriter(64 * notes.size());
         for (Note note : notes) {
             out.text(note.deliveryId).number(note.mailboxId).number(note.uid);
             out.number(note.since).number(note.keptMillis);
         }
-        work.rows.put(key, out.done());
+        return out.done();
+    }
+
+    /// The notes of a row that belong to some mailboxes, for another store; null if there are none.
+    ///
+    /// @param numbers of those mailboxes, by id
+    public static byte[] portable(byte[] value, Map<Long, Long> numbers, long elapsedMillis) {
+        return encode(notes(value).stream()
+                .filter(note -> numbers.containsKey(note.mailboxId) && note.due() > elapsedMillis)
+                .map(note ->
+                        new Note(note.deliveryId, numbers.get(note.mailboxId), note.uid, 0, note.due() - elapsedMillis))
+                .toList());
+    }
+
+    /// Adds [#portable] notes.
+    static void merge(Work work, byte[] key, byte[] portable, LongUnaryOperator mailboxIds) {
+        List<Note> notes = notes(work, key);
+        for (Note old : notes(portable)) {
+            Note note = new Note(
+                    old.deliveryId,
+                    mailboxIds.applyAsLong(old.mailboxId),
+                    old.uid,
+                    work.meta.elapsedMillis,
+                    old.keptMillis);
+            notes.removeIf(own -> own.mailboxId == note.mailboxId && own.uid == note.uid);
+            notes.add(note);
+            work.queueAt(Expiry.UNHEARD, note.due(), key);
+        }
+        write(work, key, notes);
     }
 
     /// The message that a delivery repeats in one of some mailboxes (0 is the transport queue), or null. The note is

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongUnaryOperator;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Limits;
@@ -12,6 +13,7 @@ import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Meta;
 
 /// The exactly-once records of one session: one row with all of them, since few are kept. A refusal is not
 /// recorded: it changed nothing, so a repeat may as well be decided anew.
@@ -19,6 +21,10 @@ public final class SessionRecords {
     private final long queuedElapsed;
     private long touchedElapsed;
     private long forwarded;
+    /// Two bits for each owner whose mail the session has changed, so that a move finds the records to take along. All
+    /// are set before [Meta#LEVEL_OF_MOVES].
+    private long owners = -1;
+
     private final List<Kept> kept = new ArrayList<>();
 
     /// One command's.
@@ -41,6 +47,7 @@ public final class SessionRecords {
         for (int i = 0; i < count; i++) {
             records.kept.add(new Kept(in.number(), in.fixed64(), in.blob()));
         }
+        records.owners = in.atEnd() ? -1 : in.fixed64();
         return records;
     }
 
@@ -50,7 +57,52 @@ public final class SessionRecords {
         for (Kept each : kept) {
             out.number(each.number).fixed64(each.requestHash).blob(each.answer);
         }
-        return out.done();
+        return (owners == -1 ? out : out.fixed64(owners)).done();
+    }
+
+    private static long bits(String owner) {
+        int hash = owner.hashCode() * 0x9e3779b1;
+        return 1L << (hash >>> 26) | 1L << (hash >>> 20 & 63);
+    }
+
+    /// Whether a session's row may have records of changes to an owner's mail.
+    public static boolean concerns(byte[] value, String owner) {
+        return (decode(value).owners & bits(owner)) == bits(owner);
+    }
+
+    /// A session's row with other names for the mailboxes in its answers.
+    public static byte[] withMailboxes(byte[] value, LongUnaryOperator renaming) {
+        SessionRecords records = decode(value);
+        records.kept.replaceAll(
+                each -> new Kept(each.number, each.requestHash, ApplyResult.withMailboxes(each.answer, renaming)));
+        return records.encode();
+    }
+
+    /// Adds the records of a session's row in another store.
+    static void merge(Work work, byte[] key, byte[] value) {
+        SessionRecords arrived = decode(value);
+        SessionRecords records = open(work, key);
+        records.kept.removeIf(own -> arrived.kept.stream().anyMatch(each -> each.number == own.number));
+        records.kept.addAll(arrived.kept);
+        records.drop(arrived.forwarded);
+        records.owners |= arrived.owners;
+        work.rows.put(key, records.encode());
+    }
+
+    /// A session's records, new ones if it has none, as used now.
+    private static SessionRecords open(Work work, byte[] key) {
+        byte[] value = work.rows.get(key);
+        SessionRecords records;
+        if (value == null) {
+            records = new SessionRecords(work.meta.elapsedMillis);
+            records.owners = work.meta.level < Meta.LEVEL_OF_MOVES ? -1 : 0;
+            work.meta.sessions++;
+            work.queue(Expiry.SESSION, key);
+        } else {
+            records = decode(value);
+        }
+        records.touchedElapsed = work.meta.elapsedMillis;
+        return records;
     }
 
     /// The recorded answer to a command, or null if it has not been carried out.
@@ -87,17 +139,9 @@ public final class SessionRecords {
     /// Records an answer.
     static void record(Work work, CommandId command, long requestHash, byte[] answer) {
         byte[] key = Keys.session(command.session());
-        byte[] value = work.rows.get(key);
-        SessionRecords records;
-        if (value == null) {
-            records = new SessionRecords(work.meta.elapsedMillis);
-            work.meta.sessions++;
-            work.queue(Expiry.SESSION, key);
-        } else {
-            records = decode(value);
-        }
+        SessionRecords records = open(work, key);
         records.drop(command.forwarded());
-        records.touchedElapsed = work.meta.elapsedMillis;
+        work.owners().forEach(owner -> records.owners |= bits(owner));
         records.kept.add(new Kept(command.number(), requestHash, answer));
         work.rows.put(key, records.encode());
     }

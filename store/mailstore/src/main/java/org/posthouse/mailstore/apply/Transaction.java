@@ -150,6 +150,14 @@ public final class Transaction implements AutoCloseable {
             }
         });
         unread.forEach(hot::forget);
+        for (Consumer<byte[]> watcher : index.keyWatchers()) {
+            unread.forEach(watcher);
+            rows.forEach((key, row) -> {
+                if (row.changed) {
+                    watcher.accept(key.bytes);
+                }
+            });
+        }
     }
 
     @Override

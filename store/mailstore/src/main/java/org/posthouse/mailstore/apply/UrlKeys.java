@@ -38,7 +38,11 @@ final class UrlKeys {
         }
         for (int range = 0; range < mailboxes.ranges(); range++) {
             for (long mailbox = mailboxes.first(range); mailbox <= mailboxes.last(range); mailbox++) {
-                work.rows.delete(Keys.urlKey(mailbox, action.user()));
+                byte[] key = Keys.urlKey(mailbox, action.user());
+                if (work.rows.get(key) != null && work.mailboxOrDead(mailbox).moving) {
+                    throw StoreException.moving();
+                }
+                work.rows.delete(key);
             }
         }
         return new Action.Done();

@@ -8,6 +8,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.ByteReader;
@@ -22,6 +23,7 @@ final class UserActions {
     private UserActions() {}
 
     static Done drop(Work work, Action.DropUser action) {
+        MoveActions.requireHere(work, MoveScope.ofUser(action.user()));
         HoldActions.refuseIfHeld(work, action.user());
         return drop(work, action.user());
     }
@@ -41,6 +43,7 @@ final class UserActions {
     static Done handOver(Work work, Action.HandOver action) {
         String from = action.from();
         String to = action.to();
+        MoveActions.requireHere(work, MoveScope.ofUser(from));
         HoldActions.refuseIfHeld(work, from);
         removeRecords(work, from);
         Rows.UserRow had = work.user(from);

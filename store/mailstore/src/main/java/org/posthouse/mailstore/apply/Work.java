@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Limits;
@@ -46,6 +47,7 @@ public final class Work {
     private long lastViewed = -1;
     private ViewChange lastChange; // of that
     private final Set<Object> concerned = new HashSet<>();
+    private String recordsOf;
     private int queued;
     private boolean referencesChanged;
 
@@ -433,6 +435,18 @@ public final class Work {
     /// changes no row of theirs.
     void concerns(Object who) {
         concerned.add(who);
+    }
+
+    /// The entry writes a user's records.
+    void concernsRecordsOf(String user) {
+        recordsOf = user;
+    }
+
+    /// Whose mailboxes or records the entry has to do with.
+    Stream<String> owners() {
+        return Stream.concat(
+                mailboxes.values().stream().map(row -> row.user),
+                Stream.concat(users.keySet().stream(), Stream.ofNullable(recordsOf)));
     }
 
     /// Users and places that it has to do with besides.

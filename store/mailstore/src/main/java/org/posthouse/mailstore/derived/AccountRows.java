@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.Reads;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
@@ -21,7 +22,9 @@ import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.MailboxRow;
 import org.posthouse.mailstore.index.Meta;
+import org.posthouse.mailstore.index.MoveMark;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -56,6 +59,9 @@ public class AccountRows {
 
         /// The user's own mailboxes that the user may read.
         List<MailboxFeed> mailboxes();
+
+        /// Whether a move is in the middle of changing or hiding them; the index then has to wait.
+        boolean inFlux();
 
         /// The index of the applied entry, the generation of epochs, and the log's time.
         Version version();
@@ -150,14 +156,35 @@ public class AccountRows {
         @Override
         public List<MailboxFeed> mailboxes() {
             List<MailboxFeed> found = new ArrayList<>();
+            if (mark().state() == MoveMark.State.INCOMING) { // so that the index is ready at the cut-over
+                MoveMark.members(view, MoveScope.ofUser(user)).stream()
+                        .map(id -> MailboxRow.decode(view.get(Keys.ofMailbox(Keys.MAILBOX, id))))
+                        .filter(row -> row.moving && row.user.equals(user) && readable(row))
+                        .forEach(row -> found.add(new MailboxFeed(view, row)));
+            }
             byte[] names = Keys.named(Keys.NAME, user, "");
             view.scan(names, names, (_, id) -> {
                 Reads.row(view, new ByteReader(id).number())
-                        .filter(row -> row.acl.of(user, user).has(Rights.LOOKUP | Rights.READ))
+                        .filter(this::readable)
                         .ifPresent(row -> found.add(new MailboxFeed(view, row)));
                 return true;
             });
             return found;
+        }
+
+        private boolean readable(MailboxRow row) {
+            return row.acl.of(user, user).has(Rights.LOOKUP | Rights.READ);
+        }
+
+        private MoveMark mark() {
+            return MoveMark.read(view::get, MoveScope.ofUser(user));
+        }
+
+        @Override
+        public boolean inFlux() {
+            MoveMark mark = mark();
+            return mark.state() == MoveMark.State.FROZEN
+                    || (mark.state() == MoveMark.State.INCOMING && !mark.consistent());
         }
 
         @Override

@@ -30,7 +30,8 @@ public record DeletedRow(
         return found;
     }
 
-    private static void read(Index index, Deletion deletion, long afterUid, Predicate<DeletedRow> visitor) {
+    /// Visits the messages of one deletion while the visitor returns true.
+    public static void read(Index index, Deletion deletion, long afterUid, Predicate<DeletedRow> visitor) {
         long id = deletion.mailboxId();
         byte[] mailbox = index.get(Keys.ofMailbox(Keys.MAILBOX, id));
         if (mailbox == null) {

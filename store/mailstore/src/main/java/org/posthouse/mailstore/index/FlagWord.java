@@ -61,11 +61,11 @@ public record FlagWord(long first, long second, long third, long fourth) {
         return of(first & ~other.first, second & ~other.second, third & ~other.third, fourth & ~other.fourth);
     }
 
-    ByteWriter encode(ByteWriter out) {
+    public ByteWriter encode(ByteWriter out) {
         return wide() ? out.number(first | MORE).number(second).number(third).number(fourth) : out.number(first);
     }
 
-    static FlagWord decode(ByteReader in) {
+    public static FlagWord decode(ByteReader in) {
         long first = in.number();
         return first >= 0 ? of(first) : new FlagWord(first & ~MORE, in.number(), in.number(), in.number());
     }

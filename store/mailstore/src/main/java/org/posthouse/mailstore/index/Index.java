@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.replication.health.DiskCheck;
 import org.rocksdb.AbstractEventListener;
@@ -70,6 +72,8 @@ public final class Index implements AutoCloseable {
     private final RocksDB db;
     private final Set<View> scanViews = ConcurrentHashMap.newKeySet();
     private long unflushedBytes; // of the applying thread
+
+    private final List<Consumer<byte[]>> keyWatchers = new CopyOnWriteArrayList<>();
 
     /// Called for each row of a scan.
     public interface Visitor {
@@ -372,6 +376,11 @@ public final class Index implements AutoCloseable {
         } catch (RocksDBException e) {
             throw damaged(e);
         }
+    }
+
+    /// Those who are told each key that a transaction has written, on the thread that applies the log.
+    public List<Consumer<byte[]>> keyWatchers() {
+        return keyWatchers;
     }
 
     public Path folder() {

@@ -292,7 +292,7 @@ public final class Keys {
         return ByteBuffer.wrap(key).getLong(2);
     }
 
-    static boolean startsWith(byte[] key, byte[] prefix) {
+    public static boolean startsWith(byte[] key, byte[] prefix) {
         if (key.length < prefix.length) {
             return false;
         }

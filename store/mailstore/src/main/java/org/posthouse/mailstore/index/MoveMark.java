@@ -1,5 +1,8 @@
 package org.posthouse.mailstore.index;
 
+import java.nio.ByteBuffer;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.posthouse.mailstore.MoveScope;
 
@@ -29,6 +32,22 @@ public record MoveMark(
 
     public static byte[] key(MoveScope scope) {
         return Keys.named(Keys.MOVE, scope.owner(), scope.folder() + "\0");
+    }
+
+    /// The row that makes a mailbox a member of the move. With 0, the records that wait for the activation.
+    public static byte[] memberKey(MoveScope scope, long mailboxId) {
+        byte[] key = key(scope);
+        return ByteBuffer.allocate(key.length + 4)
+                .put(key)
+                .putInt((int) mailboxId)
+                .array();
+    }
+
+    /// The mailboxes that are frozen or arriving, or have something left to be done after that.
+    public static SortedSet<Long> members(Index.View view, MoveScope scope) {
+        SortedSet<Long> ids = new TreeSet<>();
+        view.scan(key(scope), memberKey(scope, 1), (key, _) -> ids.add(Keys.mailboxOfGrant(key)));
+        return ids;
     }
 
     /// @param rows reads a row of the index

@@ -16,7 +16,9 @@ public enum RecordLifetime {
     /// Belongs to its owner: a user's are also restored and exported with the mailbox.
     PERMANENT("", "");
 
-    final String marker;
+    /// Begins the keys.
+    public final String marker;
+
     private final Pattern names;
 
     /// @param unmarked names that were released without the marker, with `~` for a user's table; never add to them

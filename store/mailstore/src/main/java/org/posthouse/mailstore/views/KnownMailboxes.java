@@ -10,6 +10,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.apply.Work;
 import org.posthouse.mailstore.index.MailboxRow;
+import org.posthouse.mailstore.move.MoveStep;
 
 /// Mailboxes as they were looked up by name, so that a client's SELECT reads no index. What a [Mailbox] says changes
 /// seldom, and mail does not change it: with an entry that may, all are forgotten.
@@ -61,6 +62,7 @@ public final class KnownMailboxes {
         boolean mayChange =
                 switch (action) {
                     case Action.AsReader<?> _ -> false; // it is about messages
+                    case Action.MoveMail move -> move.step() instanceof MoveStep.Signal;
                     case Action.Create _,
                             Action.Delete _,
                             Action.Undelete _,

@@ -1,0 +1,60 @@
+package org.posthouse.cluster.change;
+
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.moves.MailMove;
+import org.posthouse.cluster.moves.MoveDecisions;
+import org.posthouse.cluster.moves.MoveSteps;
+import org.posthouse.scan.Origin;
+
+/// Starts, steers and records moves of mail between virtual servers ([MailMove]).
+public sealed interface MailMoveCommand extends Command.Family {
+    /// For a move that is under way, this changes the limit.
+    ///
+    /// @param users addresses, or stored names of removed users
+    /// @param bytesPerSecond for each move; 0 for no limit
+    record MoveUsers(List<String> users, String to, long bytesPerSecond) implements MailMoveCommand {}
+
+    /// @param owner `public` or `shared`
+    /// @param folder at the top level
+    record MoveFolder(String owner, String folder, String from, String to, long bytesPerSecond)
+            implements MailMoveCommand {}
+
+    /// @param key [MailMove#key]
+    record CancelMove(String key) implements MailMoveCommand {}
+
+    /// Lets a move end although the comparison fails.
+    record ForceMove(String key) implements MailMoveCommand {}
+
+    /// An owner has reached a step. Refused unless the move is still in that attempt.
+    ///
+    /// @param aliases at a folder's switch: its addresses as they are to be
+    record AdvanceMove(
+            String key,
+            long attempt,
+            MoveSteps.Step step,
+            Optional<MailMove.Progress> progress,
+            List<DirectoryImage.Alias> aliases)
+            implements MailMoveCommand {}
+
+    @Override
+    default Origin givenBy() {
+        return switch (this) {
+            case MoveUsers _, MoveFolder _, CancelMove _, ForceMove _ -> Origin.OPERATOR;
+            case AdvanceMove _ -> Origin.NODE;
+        };
+    }
+
+    @Override
+    default Decision decide(ClusterImage image, long now) {
+        return switch (this) {
+            case MoveUsers c -> MoveDecisions.moveUsers(image, c);
+            case MoveFolder c -> MoveDecisions.moveFolder(image, c);
+            case CancelMove c -> MoveDecisions.cancel(image, c);
+            case ForceMove c -> MoveDecisions.force(image, c);
+            case AdvanceMove c -> MoveDecisions.advance(image, c);
+        };
+    }
+}

@@ -1,0 +1,74 @@
+package org.posthouse.cluster.moves;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the owner of a move's source does next. It may be replaced at any step: every step can be repeated, and a new
+/// owner claims the move first, after which the cluster refuses to switch for the earlier attempt.
+public final class MoveSteps {
+    private MoveSteps() {}
+
+    public enum Step {
+        /// To the cluster: begin a new attempt.
+        CLAIM,
+        /// In the source: serve the mail again if an earlier attempt froze it.
+        THAW,
+        /// To the cluster: that is done.
+        THAWED,
+        /// Until the target lacks only the latest changes.
+        COPY,
+        /// To the cluster: the cut-over begins. Refused while a backup takes its snapshots.
+        PREPARE,
+        /// In the source: refuse all reads and writes.
+        FREEZE,
+        /// Copy the last changes.
+        FLUSH,
+        /// To the cluster: change the directory. This is the commit point.
+        SWITCH,
+        /// In the target: serve the mail.
+        ACTIVATE,
+        /// To the cluster: that is done.
+        ACTIVATED,
+        /// Hand over the deleted mail, and compare.
+        CHECK,
+        /// In the source: delete the mail.
+        DROP,
+        /// In the target: delete the partial copy.
+        DISCARD,
+        /// To the cluster: the move is over.
+        END,
+        /// To the cluster: progress only.
+        REPORT,
+        /// To the cluster: the target refuses the mail, so cancel.
+        ABANDON
+    }
+
+    /// @param claimed the attempt that this process has claimed and not failed in; 0 for none
+    /// @param done what this process has finished since the move's attempt last changed
+    /// @return empty once the move has ended
+    public static Optional<Step> atSource(MailMove move, long claimed, Set<Step> done) {
+        if (move.phase().beforeSwitch() && (claimed == 0 || claimed != move.attempt())) {
+            return Optional.of(Step.CLAIM);
+        }
+        List<Step> steps =
+                switch (move.phase()) {
+                    case WAITING, COPYING ->
+                        move.cuttingOver() ? List.of(Step.THAW, Step.THAWED) : List.of(Step.COPY, Step.PREPARE);
+                    case SWITCHING -> List.of(Step.FREEZE, Step.FLUSH, Step.SWITCH);
+                    case SWITCHED -> List.of(Step.ACTIVATE, Step.ACTIVATED);
+                    case CHECKING -> List.of(Step.CHECK, Step.DROP, Step.END);
+                    case CANCELLING ->
+                        move.cuttingOver() ? List.of(Step.THAW, Step.THAWED) : List.of(Step.DISCARD, Step.END);
+                    case DONE, CANCELLED -> List.of();
+                };
+        return steps.stream()
+                .filter(step -> !done.contains(step) || step == steps.getLast())
+                .findFirst();
+    }
+
+    /// The same for the owner of the target, which must not depend on the source after the switch.
+    public static Optional<Step> atTarget(MailMove move, Set<Step> done) {
+        return move.phase() == MailMove.Phase.SWITCHED ? atSource(move, 0, done) : Optional.empty();
+    }
+}

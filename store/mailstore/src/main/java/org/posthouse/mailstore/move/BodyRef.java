@@ -1,0 +1,39 @@
+package org.posthouse.mailstore.move;
+
+import java.util.function.UnaryOperator;
+import org.posthouse.mailstore.ObjectNumbers;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Rows;
+
+/// A body as any store knows it. Length and checksum count too, since a recovery gives ids again.
+///
+/// @param number 0 if an earlier release has lost the body
+public record BodyRef(long number, long length, int crc32c) {
+    /// Of a message's row in a [Span].
+    public static BodyRef of(Span.Row message) {
+        return read(new ByteReader(message.value()));
+    }
+
+    /// The id of this body in a store; 0 if that lacks it.
+    ///
+    /// @param rows reads a row of its index
+    public long idIn(UnaryOperator<byte[]> rows, int origin) {
+        long id = ObjectNumbers.id(rows, origin, Keys.BODY_NUMBER, number);
+        byte[] value = id == 0 ? null : rows.apply(Keys.body(id));
+        return value != null && equals(of(Rows.BodyRow.decode(value), origin, id)) ? id : 0;
+    }
+
+    static BodyRef of(Rows.BodyRow body, int origin, long id) {
+        return new BodyRef(body.number(origin, id), body.length(), body.crc32c());
+    }
+
+    ByteWriter write(ByteWriter out) {
+        return out.number(number).number(length).fixed32(crc32c);
+    }
+
+    static BodyRef read(ByteReader in) {
+        return new BodyRef(in.number(), in.number(), in.fixed32());
+    }
+}

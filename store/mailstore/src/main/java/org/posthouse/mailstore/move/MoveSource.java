@@ -1,0 +1,343 @@
+package org.posthouse.mailstore.move;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MoveScope;
+import org.posthouse.mailstore.Reads;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.apply.SessionRecords;
+import org.posthouse.mailstore.index.Index;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.MoveMark;
+import org.posthouse.mailstore.move.MoveStep.Signal;
+
+/// One attempt to copy a scope into the target of a move. A *pass* compares ranges of rows and sends those that
+/// differ, so a later attempt sends only what is missing. A *round* sends what has changed since the last one. Any
+/// failure ends the attempt.
+public final class MoveSource implements AutoCloseable {
+    private static final int BATCH_ROWS = 256;
+    private static final int BATCH_BYTES = 256 << 10;
+    private static final int BATCHES_AT_ONCE = 3;
+
+    /// After a round this short, the next is short enough to be the pause.
+    private static final Duration SHORT_ROUND = Duration.ofMillis(150);
+
+    private static final int ROUNDS_MAX = 20;
+
+    private final MailStore store;
+    private final MoveTarget target;
+    private final MoveScope scope;
+    private final String address;
+    private final Pace pace;
+    private final Epoch epoch;
+    private final Index index;
+    private final ChangedKeys changed;
+    private final MovedUploads uploads;
+
+    /// What the target has: mailboxes' rows by number.
+    private final Map<Long, byte[]> sent = new HashMap<>();
+
+    private boolean begun;
+
+    /// Follows an attempt, on any of its threads, and ends it by throwing.
+    public interface Pace {
+        /// May wait, to keep to a limit.
+        void sending(long bytes) throws IOException;
+
+        /// The first pass has got past messages of this size.
+        void passed(long bytes) throws IOException;
+    }
+
+    /// What one round has read, as of one log entry.
+    private static final class Round {
+        final Map<Long, byte[]> mailboxes = new HashMap<>();
+        final SortedMap<Long, Long> numbers = new TreeMap<>(); // by id
+        final List<Span> spans = new ArrayList<>();
+        final List<Span.Row> sessions = new ArrayList<>();
+        boolean complete;
+        MoveStep.Checkpoint checkpoint;
+    }
+
+    /// @param address the user's; records under it go along
+    public MoveSource(MailStore store, MoveTarget target, String address, Pace pace) {
+        this.store = store;
+        this.target = target;
+        this.scope = target.scope();
+        this.address = address;
+        this.pace = pace;
+        this.epoch = store.enter();
+        this.index = store.source().read(current -> current);
+        this.changed = new ChangedKeys(scope);
+        this.uploads = new MovedUploads(store, target, pace);
+        index.keyWatchers().add(changed);
+    }
+
+    /// The size of the messages, without deleted ones.
+    public long bytes() {
+        return store.source().readView(view -> PortableRows.mailboxIds(view, scope).stream()
+                .flatMap(id -> Reads.row(view, id).stream())
+                .mapToLong(row -> row.bytes)
+                .sum());
+    }
+
+    /// Copies until the target lacks only the latest changes. May be called again.
+    ///
+    /// @throws StoreException `REFUSED` if the target will not take the mail
+    public void copy() throws IOException {
+        if (!begun) {
+            target.execute(Signal.EXPECT);
+            target.members().forEach(number -> sent.put(number, new byte[0]));
+            boolean _ = round(true);
+            begun = true;
+            boolean _ = round(true); // The comparison: it finds nothing but what has changed meanwhile.
+        }
+        for (int rounds = 0; rounds < ROUNDS_MAX; rounds++) {
+            long start = System.nanoTime();
+            boolean exact = round(false);
+            while (exact && target.index(address)) {
+                pace.sending(0);
+            }
+            if (exact && System.nanoTime() - start < SHORT_ROUND.toNanos()) {
+                return;
+            }
+        }
+    }
+
+    public void freeze() {
+        MoveEnding.execute(store, scope, target.attempt(), Signal.FREEZE);
+    }
+
+    /// After [#freeze]: when it returns, the target has everything.
+    public void flush() throws IOException {
+        while (!round(false)) {
+            pace.sending(0);
+        }
+    }
+
+    /// @param whole whether all rows are compared
+    /// @return whether the target is now as the source was at one moment
+    private boolean round(boolean whole) throws IOException {
+        Set<Long> known = Set.copyOf(begun ? sent.keySet() : Set.of());
+        Round round = read(whole);
+        sendMailboxes(round);
+        new SpanSender(store, target, pace).send(round.spans);
+        uploads.send();
+        SortedMap<Long, Long> unseen = new TreeMap<>(round.numbers);
+        unseen.values().removeIf(number -> round.complete && known.contains(number));
+        if (!round.complete || !unseen.isEmpty()) {
+            pass(unseen, !round.complete);
+        }
+        for (List<Span.Row> some :
+                round.sessions.stream().gather(Gatherers.windowFixed(100)).toList()) {
+            target.execute(new MoveStep.Sessions(some));
+        }
+        boolean exact = round.complete && unseen.isEmpty();
+        if (exact) {
+            target.execute(round.checkpoint);
+        }
+        return exact;
+    }
+
+    private Round read(boolean whole) {
+        StorageGroup group = store.source().group();
+        return store.source().read(current -> {
+            Optional<SortedSet<byte[]>> keys;
+            Index.View view;
+            group.state.lock();
+            try {
+                keys = changed.take();
+                view = current.view();
+            } finally {
+                group.state.unlock();
+            }
+            try (view) {
+                group.gate().require(epoch); // Under one epoch the index is not replaced, so no key was missed.
+                return read(new PortableRows(view), keys.filter(_ -> !whole));
+            }
+        });
+    }
+
+    private Round read(PortableRows rows, Optional<SortedSet<byte[]>> keys) {
+        Round round = new Round();
+        MoveMark mark = MoveMark.read(rows.view::get, scope);
+        boolean frozen = mark.state() == MoveMark.State.FROZEN;
+        List<String> names = new ArrayList<>(List.of(scope.owner(), address));
+        for (long id : frozen ? MoveMark.members(rows.view, scope) : PortableRows.mailboxIds(rows.view, scope)) {
+            PortableRows.mailbox(rows.view, id).ifPresent(row -> {
+                long number = row.number(rows.meta.origin);
+                if (row.name.equals("INBOX")) {
+                    names.add(Long.toString(number));
+                }
+                round.numbers.put(id, number);
+                round.mailboxes.put(number, rows.portable(row));
+            });
+        }
+        changed.follow(round.numbers.keySet());
+        round.complete = keys.isPresent();
+        if (keys.isPresent()) {
+            keys.get().forEach(key -> read(rows, key, round));
+        } else {
+            byte[] sessions = {Keys.SESSION};
+            rows.view.scan(sessions, sessions, (key, value) -> addSession(rows, key, value, round));
+        }
+        round.checkpoint = new MoveStep.Checkpoint(
+                mark.home() == 0 ? rows.meta.origin : mark.home(),
+                rows.meta.generation + mark.generationOffset(),
+                rows.meta.uidValidityLast,
+                scope.isUser() ? rows.serverRecords(names.stream().distinct().toList()) : List.of());
+        return round;
+    }
+
+    private void read(PortableRows rows, byte[] key, Round round) {
+        long id = ChangedKeys.mailboxOf(key);
+        if (key[0] == Keys.SESSION) {
+            boolean _ = addSession(rows, key, rows.view.get(key), round);
+        } else if (id == 0 || round.numbers.containsKey(id)) {
+            Span table = id == 0
+                    ? Span.whole(changed.userPrefix(key).orElseThrow(), 0)
+                    : Span.whole(new byte[] {key[0]}, round.numbers.get(id));
+            byte[] rest = Arrays.copyOfRange(key, table.localPrefix(id).length, key.length);
+            round.spans.add(rows.read(table.only(rest), id, 1, Integer.MAX_VALUE));
+        }
+    }
+
+    private boolean addSession(PortableRows rows, byte[] key, byte[] value, Round round) {
+        if (value != null && SessionRecords.concerns(value, scope.owner())) {
+            round.sessions.add(new Span.Row(key, SessionRecords.withMailboxes(value, rows::mailboxNumber), 0));
+        }
+        return true;
+    }
+
+    private void sendMailboxes(Round round) throws IOException {
+        List<Long> removed = sent.keySet().stream()
+                .filter(number -> !round.mailboxes.containsKey(number))
+                .toList();
+        if (!removed.isEmpty()) {
+            target.execute(new MoveStep.Mailboxes(List.of(), removed));
+        }
+        // In the order of their ids, which the target keeps.
+        Stream<byte[]> rows = round.numbers.values().stream()
+                .filter(number -> !Arrays.equals(sent.get(number), round.mailboxes.get(number)))
+                .map(round.mailboxes::get);
+        for (List<byte[]> some : rows.gather(Gatherers.windowFixed(50)).toList()) {
+            target.execute(new MoveStep.Mailboxes(some, List.of()));
+        }
+        sent.clear();
+        sent.putAll(round.mailboxes);
+    }
+
+    /// @param mailboxes their numbers, by id
+    private void pass(SortedMap<Long, Long> mailboxes, boolean withUser) throws IOException {
+        try (Batches batches = new Batches()) {
+            for (Map.Entry<Long, Long> mailbox : mailboxes.entrySet()) {
+                for (byte table : PortableRows.MAILBOX_TABLES) {
+                    batches.add(Span.whole(new byte[] {table}, mailbox.getValue()), mailbox.getKey());
+                }
+            }
+            for (byte[] prefix : withUser ? PortableRows.userPrefixes(scope) : List.<byte[]>of()) {
+                batches.add(Span.whole(prefix, 0), 0);
+            }
+            batches.finish();
+        }
+    }
+
+    /// Cuts tables into batches, and has several under way.
+    private final class Batches implements AutoCloseable {
+        private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        private final Deque<Future<?>> underWay = new ArrayDeque<>();
+        private final boolean first = !begun;
+        private List<Span> batch = new ArrayList<>();
+        private int rows;
+        private int bytes;
+
+        void add(Span table, long mailboxId) throws IOException {
+            for (Span rest = table; rest != null; ) {
+                Span range = rest;
+                Span span = PortableRows.of(store, read -> read.read(range, mailboxId, BATCH_ROWS, BATCH_BYTES));
+                batch.add(span);
+                rows += span.rows().size() + 1;
+                bytes += span.size();
+                if (rows >= BATCH_ROWS || bytes >= BATCH_BYTES) {
+                    submit();
+                }
+                rest = span.to().length == 0 ? null : table.between(span.to(), table.to(), List.of());
+            }
+        }
+
+        private void submit() throws IOException {
+            await(BATCHES_AT_ONCE - 1);
+            List<Span> spans = batch;
+            underWay.add(threads.submit(() -> {
+                new SpanSender(store, target, pace).send(target.differing(spans));
+                pace.passed(
+                        first
+                                ? spans.stream()
+                                        .filter(span -> span.table() == Keys.MESSAGE)
+                                        .flatMap(span -> span.rows().stream())
+                                        .mapToLong(row -> BodyRef.of(row).length())
+                                        .sum()
+                                : 0);
+                return null;
+            }));
+            batch = new ArrayList<>();
+            rows = 0;
+            bytes = 0;
+        }
+
+        void finish() throws IOException {
+            submit();
+            await(0);
+        }
+
+        private void await(int atMost) throws IOException {
+            try {
+                while (underWay.size() > atMost) {
+                    Object _ = underWay.remove().get();
+                }
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof IOException failure ? failure : rethrow(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted", e);
+            }
+        }
+
+        private static IOException rethrow(ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            return new IOException(e.getCause());
+        }
+
+        /// Does not wait: after a failure, the target refuses what is still under way once the next attempt has begun.
+        @Override
+        public void close() {
+            threads.shutdown();
+        }
+    }
+
+    @Override
+    public void close() {
+        index.keyWatchers().remove(changed);
+    }
+}
