@@ -70,7 +70,7 @@ final class CatalogFollower {
                 stores.departures().arrived(concerned.getLast().mailbox().number());
             } else if (state != CatalogFeed.TOUCHED) {
                 if (state == CatalogFeed.LEFT) {
-                    catalog.get(mailboxId).ifPresent(entry -> stores.left(server, entry.mailbox()));
+                    catalog.get(mailboxId).ifPresent(entry -> stores.left(server, entry));
                 }
                 next.remove(mailboxId);
             }

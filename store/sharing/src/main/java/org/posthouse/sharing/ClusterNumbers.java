@@ -1,28 +1,19 @@
 package org.posthouse.sharing;
 
-import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSource;
-import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
-import org.posthouse.mailstore.index.MessageRow;
 
 /// Finds mailboxes and bodies by their numbers on any server, for one [ClusterStore].
 final class ClusterNumbers extends ObjectNumbers {
-    private static final int BATCH_MAX = 1_024;
 
     private final ClusterStore store;
     private final ClusterStores stores;
     private final String home;
-    private volatile long[] lastRead = {};
-    private volatile Map<Long, Long> fetched = Map.of();
 
     ClusterNumbers(ClusterStore store, ClusterStores stores, String home, StoreSource source) {
         super(source);
@@ -88,32 +79,8 @@ final class ClusterNumbers extends ObjectNumbers {
         return id == 0 ? 0 : server.get().tag() | id;
     }
 
-    /// Rows of another server were read. If one's number is wanted, those of the next ones will be too.
-    void read(List<MessageRow> rows) {
-        lastRead = rows.stream().mapToLong(MessageRow::bodyId).toArray();
-    }
-
     @Override
     public long ofBody(long bodyId) {
-        if (!ClusterStores.isRemote(bodyId)) {
-            return super.ofBody(bodyId);
-        }
-        Map<Long, Long> known = fetched;
-        if (!known.containsKey(bodyId)) {
-            List<Long> ids = LongStream.concat(
-                            LongStream.of(bodyId), LongStream.of(lastRead).dropWhile(id -> id != bodyId))
-                    .limit(BATCH_MAX)
-                    .boxed()
-                    .toList();
-            ByteWriter request = new ByteWriter();
-            StoreCodec.list(request, ids, (to, id) -> to.number(ClusterStores.nativeId(id)));
-            ByteReader in = stores.remote(bodyId).call(StoreCall.BODY_NUMBERS.name(), request);
-            known = new HashMap<>();
-            for (long id : ids) {
-                known.put(id, in.number());
-            }
-            fetched = known;
-        }
-        return known.get(bodyId);
+        return ClusterStores.isRemote(bodyId) ? store.ahead(bodyId).number(bodyId) : super.ofBody(bodyId);
     }
 }

@@ -56,7 +56,9 @@ final class ClusterParts {
 
         @Override
         public MailStore.Body open(long bodyId) {
-            return store.at(bodyId).bodies().open(bodyId);
+            return tag(bodyId) == 0
+                    ? store.at(0).bodies().open(bodyId)
+                    : store.ahead(bodyId).open(bodyId);
         }
 
         @Override

@@ -15,13 +15,13 @@ import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.Metadata;
 import org.posthouse.mailstore.ObjectNumbers;
-import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.derived.Summaries;
 import org.posthouse.mailstore.index.MessageRow;
@@ -41,7 +41,7 @@ final class ClusterStore extends ForwardingStore {
     private final MailStore own;
     private final String user;
     private final FolderTrees trees;
-    private final ClusterNumbers numbers;
+    private volatile ReadAhead ahead; // null unless the command under way has read another server's rows
 
     /// @param user whose session it is; `""` for nobody's
     ClusterStore(ClusterStores stores, String home, MailStore own, String user) {
@@ -51,12 +51,17 @@ final class ClusterStore extends ForwardingStore {
         this.own = own;
         this.user = user;
         this.trees = stores.trees(home);
-        this.numbers = new ClusterNumbers(this, stores, home, own.source());
     }
 
     @Override
     public MailStore of(String reader) {
         return new ClusterStore(stores, home, own.of(reader), reader);
+    }
+
+    @Override
+    public Epoch enter() {
+        ahead = null;
+        return own.enter();
     }
 
     // ---- where things are
@@ -78,17 +83,9 @@ final class ClusterStore extends ForwardingStore {
 
     /// @return empty for a name below a top-level folder that no server has
     Optional<FolderTrees.Location> locate(String owner, String name) {
-        if (!Mailbox.communal(owner)) {
-            return Optional.of(new FolderTrees.Location(server(owner), name));
-        }
-        Optional<FolderTrees.Location> found = trees.locate(own, owner, name);
-        if (found.isEmpty()
-                && stores.departures().current().stream()
-                        .map(Departures.Departure::mailbox)
-                        .anyMatch(left -> left.user().equals(owner) && (name + "/").startsWith(left.name() + "/"))) {
-            throw StoreException.moving();
-        }
-        return found;
+        return Mailbox.communal(owner)
+                ? trees.locate(own, owner, name)
+                : Optional.of(new FolderTrees.Location(server(owner), name));
     }
 
     /// A new top-level shared folder is made where its creator administers such folders, here if possible.
@@ -225,9 +222,19 @@ final class ClusterStore extends ForwardingStore {
     public List<MessageRow> messages(long mailboxId, UidSet uids) {
         List<MessageRow> rows = at(mailboxId).messages(mailboxId, uids);
         if (ClusterStores.isRemote(mailboxId)) {
-            numbers.read(rows);
+            ahead = new ReadAhead(
+                    stores.tagged(stores.remote(mailboxId)),
+                    rows.stream().mapToLong(MessageRow::bodyId).toArray());
         }
         return rows;
+    }
+
+    /// For a body of another server.
+    ReadAhead ahead(long bodyId) {
+        ReadAhead last = ahead;
+        return last != null && last.isOfServer(bodyId)
+                ? last
+                : new ReadAhead(stores.tagged(stores.remote(bodyId)), new long[0]);
     }
 
     // ---- changes
@@ -261,7 +268,7 @@ final class ClusterStore extends ForwardingStore {
 
     @Override
     public ObjectNumbers numbers() {
-        return numbers;
+        return new ClusterNumbers(this, stores, home, own.source());
     }
 
     @Override

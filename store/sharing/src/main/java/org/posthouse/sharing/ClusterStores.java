@@ -26,9 +26,9 @@ public final class ClusterStores implements AutoCloseable {
     private final ServerMap servers;
     private final StoreCallService service;
     private final RemoteWatchers watchers = new RemoteWatchers();
-    private final Departures departures = new Departures();
     private final RemoteCache cache = new RemoteCache();
     private final AtomicLong foldersVersion = new AtomicLong();
+    private final Departures departures = new Departures(foldersVersion::incrementAndGet);
     private final Map<String, FolderTrees> trees = new ConcurrentHashMap<>();
     private volatile List<PeerServer> remotes = List.of(); // by name; written under this
     private int tagsGiven; // under this
@@ -170,6 +170,11 @@ public final class ClusterStores implements AutoCloseable {
         return remotes.stream().filter(server -> !server.name().equals(home)).toList();
     }
 
+    /// A server's own catalog. For a moment it still has what the store has just dropped.
+    Optional<PeerServer> self(String home) {
+        return find(remotes, home);
+    }
+
     /// With transient ids.
     RemoteStore tagged(PeerServer server) {
         return new RemoteStore(server, cache, server.tag());
@@ -180,8 +185,9 @@ public final class ClusterStores implements AutoCloseable {
     }
 
     /// A shared mailbox has left a server. The next one may have listed it already.
-    void left(PeerServer server, Mailbox mailbox) {
-        departures.left(server.name(), tagged(server).tagged(mailbox));
+    void left(PeerServer server, CatalogEntry entry) {
+        Mailbox mailbox = entry.mailbox();
+        departures.left(server.name(), tagged(server).tagged(mailbox), entry.settings());
         if (remotes.stream()
                 .anyMatch(other -> other != server
                         && other.catalog().numbered(mailbox.number()).isPresent())) {

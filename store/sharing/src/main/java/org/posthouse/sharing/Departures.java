@@ -12,12 +12,19 @@ final class Departures {
     private static final Duration LISTED_FOR = Duration.ofMinutes(1);
 
     private final Map<Long, Departure> byNumber = new ConcurrentHashMap<>();
+    private final Runnable changed;
 
     /// @param mailbox with a transient id
-    record Departure(String server, Mailbox mailbox, long untilNanos) {}
+    record Departure(String server, Mailbox mailbox, Map<String, String> settings, long untilNanos) {}
 
-    void left(String server, Mailbox mailbox) {
-        byNumber.put(mailbox.number(), new Departure(server, mailbox, System.nanoTime() + LISTED_FOR.toNanos()));
+    /// @param changed called when some have expired
+    Departures(Runnable changed) {
+        this.changed = changed;
+    }
+
+    void left(String server, Mailbox mailbox, Map<String, String> settings) {
+        byNumber.put(
+                mailbox.number(), new Departure(server, mailbox, settings, System.nanoTime() + LISTED_FOR.toNanos()));
     }
 
     void arrived(long number) {
@@ -25,7 +32,9 @@ final class Departures {
     }
 
     Collection<Departure> current() {
-        byNumber.values().removeIf(each -> System.nanoTime() - each.untilNanos > 0);
+        if (byNumber.values().removeIf(each -> System.nanoTime() - each.untilNanos > 0)) {
+            changed.run();
+        }
         return byNumber.values();
     }
 }

@@ -1,12 +1,17 @@
 package org.posthouse.sharing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.StoreException;
 
 /// Joins the `Public/` trees of all servers into one, and the `Shared/` trees likewise, for the users of one server. A
 /// top-level folder lives on one server with all below it.
@@ -41,6 +46,7 @@ final class FolderTrees {
     }
 
     /// @return empty if no server has the top-level folder
+    /// @throws StoreException [StoreException#moving] while it is between two servers
     Optional<Location> locate(MailStore own, String owner, String name) {
         String top = top(name);
         if (own.mailbox(owner, top).isPresent()) {
@@ -57,6 +63,16 @@ final class FolderTrees {
                     return Optional.of(new Location(Optional.of(server), plain + name.substring(top.length())));
                 }
             }
+        }
+        boolean moving = stores.self(home)
+                        .filter(self -> self.catalog().of(owner).containsKey(top))
+                        .isPresent()
+                || stores.departures().current().stream()
+                        .map(Departures.Departure::mailbox)
+                        .anyMatch(
+                                left -> left.user().equals(owner) && left.name().equals(top));
+        if (moving) {
+            throw StoreException.moving();
         }
         return Optional.empty();
     }
@@ -93,9 +109,31 @@ final class FolderTrees {
                                 shown(own, server, Mailbox.PUBLIC, name),
                                 entry.settings())));
             }
+            addMoving(ofOwn, others);
             known = new Merged(ofOwn, version, others.isEmpty() ? ofOwn : ofOwn.with(others));
             merged = known;
         }
         return known.all;
+    }
+
+    /// So that `Public/` and its newsgroups do not vanish while a folder is between two servers.
+    private void addMoving(PublicMetadata own, List<PublicMetadata.Entries> others) {
+        Set<String> names =
+                others.stream().map(PublicMetadata.Entries::name).collect(Collectors.toCollection(HashSet::new));
+        Consumer<PublicMetadata.Entries> add = folder -> {
+            if (own.named(folder.name()).isEmpty() && names.add(folder.name())) {
+                others.add(folder);
+            }
+        };
+        stores.self(home).ifPresent(self -> self.catalog()
+                .of(Mailbox.PUBLIC)
+                .forEach((name, entry) -> add.accept(
+                        new PublicMetadata.Entries(self.tag() | entry.mailbox().id(), name, entry.settings()))));
+        for (Departures.Departure left : stores.departures().current()) {
+            if (left.mailbox().isPublic()) {
+                add.accept(new PublicMetadata.Entries(
+                        left.mailbox().id(), left.mailbox().name(), left.settings()));
+            }
+        }
     }
 }

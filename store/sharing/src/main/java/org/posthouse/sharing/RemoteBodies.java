@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import org.posthouse.mail.BlockInput;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.KeptBody;
@@ -42,25 +42,24 @@ final class RemoteBodies extends Bodies {
     /// Fetches the heads of those that follow too.
     @Override
     public LongFunction<MailStore.Body> opener(long[] bodyIds) {
-        Map<Long, Head> fetched = new HashMap<>();
+        AtomicReference<Map<Long, Head>> batch = new AtomicReference<>(Map.of());
         return bodyId -> {
-            if (!fetched.containsKey(bodyId)) {
-                List<Long> wanted = LongStream.concat(
-                                LongStream.of(bodyId), LongStream.of(bodyIds).dropWhile(id -> id != bodyId))
-                        .distinct()
-                        .limit(BATCH_BODIES_MAX)
-                        .boxed()
-                        .toList();
-                ByteWriter request = new ByteWriter();
-                StoreCodec.list(request, wanted, (to, id) -> to.number(id & PeerServer.ID_MASK));
-                ByteReader in = store.call(StoreCall.BODY_HEADS, request);
-                fetched.clear();
-                for (int i = 0; !in.atEnd(); i++) {
-                    fetched.put(wanted.get(i), new Head(in.number(), ByteBuffer.wrap(in.blob())));
-                }
+            Map<Long, Head> heads = batch.get();
+            if (!heads.containsKey(bodyId)) {
+                heads = heads(ReadAhead.from(bodyId, bodyIds, BATCH_BODIES_MAX));
+                batch.set(heads);
             }
-            return new Open(bodyId, fetched.get(bodyId));
+            return new Open(bodyId, heads.get(bodyId));
         };
+    }
+
+    private Map<Long, Head> heads(List<Long> wanted) {
+        ByteReader in = store.call(StoreCall.BODY_HEADS, ReadAhead.request(wanted));
+        Map<Long, Head> heads = new HashMap<>();
+        for (int i = 0; !in.atEnd(); i++) {
+            heads.put(wanted.get(i), new Head(in.number(), ByteBuffer.wrap(in.blob())));
+        }
+        return heads;
     }
 
     /// Answers for the first body, and for as many more as fit and can be read.
