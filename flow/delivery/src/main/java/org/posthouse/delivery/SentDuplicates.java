@@ -2,7 +2,6 @@ package org.posthouse.delivery;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -28,12 +27,15 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.views.MailboxView;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Removes one of the [SentCopies] if the folder has the message twice, mostly because the delegate's client saved it
 /// there too. Either may come first, by any protocol, so this watches the folder. What a client saved is never removed.
 ///
 /// For one ownership of a virtual server. Not thread-safe.
 public final class SentDuplicates implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SentDuplicates.class);
     private static final int NEWEST_MAX = 100;
     private static final int HEADER_BYTES_MAX = 64 << 10;
     private static final Duration SAVED_WITHIN = Duration.ofDays(1);
@@ -148,8 +150,13 @@ public final class SentDuplicates implements AutoCloseable {
                     id.map(given -> DeliveryIds.of(given + " " + subject.strip()))
                             .orElse(""),
                     header.first(SentCopies.SENT_BY) != null);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException | StoreException e) {
+            if (e instanceof StoreException refusal && refusal.kind() == StoreException.Kind.NOT_OPEN) {
+                throw refusal;
+            }
+            // A damaged message must not hold up the other folders.
+            LOG.info("cannot compare UID {} in a Sent folder: {}", row.uid(), e.toString());
+            return new Sent("", false);
         }
     }
 

@@ -115,6 +115,12 @@ class CampaignsClusterTest {
         CAMPAIGNS.holds("news", "--rounds", "1", "--freeze");
     }
 
+    @Test
+    @Order(9)
+    void membersOnTwoVirtualServersShareATeamMailboxUntilTheyAreRemoved() throws IOException {
+        new TeamMailboxTrial((RunningSample) CAMPAIGNS.cluster()).run();
+    }
+
     /// Its mail is in no ledger.
     @Test
     @Order(9)
