@@ -254,7 +254,11 @@ final class ClusterRestore {
                 && !own.get()
                         .lineage()
                         .equals(Point.lineage(image, job.live().of(group).header()))) {
-            from.apply(group).skipIds();
+            from.apply(group)
+                    .skipIds(point.servers().values().stream()
+                            .mapToLong(server -> server.store().mailboxNext())
+                            .max()
+                            .orElseThrow());
         }
         if (own.isPresent() && below.isEmpty()) {
             from.apply(group).quarantine();

@@ -25,11 +25,14 @@ import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.moves.MailMove;
+import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.mailstore.StoreSnapshot;
 
 /// One request while it is carried out, with its temporary files and snapshots. Each method returns a summary.
 final class Job implements Closeable {
     private static final Duration CATALOG_WAIT_MAX = Duration.ofDays(1);
+    private static final Duration CUT_OVER_WAIT_MAX = Duration.ofMinutes(2);
     private static final Duration CATALOG_POLL = Duration.ofMillis(200);
 
     /// Time to undo a change of the retention that drops restore points.
@@ -236,12 +239,7 @@ final class Job implements Closeable {
                     + ResultDraft.reason(e));
             warn(report.notes.getLast());
         }
-        Map<String, StoreSnapshot> stores = snapshots.all();
-        ClusterImage after = host.newest(); // knows every user of the snapshots
-        if (!after.virtualServers().keySet().equals(stores.keySet())) {
-            throw new IOException("a virtual server was created or deleted just now; try again");
-        }
-        Point.Configuration configuration = new Point.Configuration(after, host.keys());
+        Point.Configuration configuration = new Point.Configuration(takeSnapshots(lock), host.keys());
         try (BackupRun run = new BackupRun(repository, catalog, now, lock::check, report)) {
             Point point;
             try {
@@ -267,6 +265,52 @@ final class Job implements Closeable {
                     + host.node()
                     + ".";
         }
+    }
+
+    /// No move cuts over meanwhile, so each account is on the server that the returned image names.
+    private ClusterImage takeSnapshots(JobLock lock) throws IOException {
+        boolean moves = host.image().featureLevel() >= ClusterImage.ORGANISATION_LEVEL;
+        if (moves) { // This lapses with the lock if the job fails.
+            host.require(UpdateRegistry.of("", Field.SNAPSHOTS.set(lock.entry())));
+            Optional<MailMove> stuck = awaitCutOvers();
+            if (stuck.isPresent()) {
+                throw new IOException(
+                        "the move of " + stuck.get().name() + " is stuck in its cut-over; see 'posthouse user moves'");
+            }
+        }
+        Map<String, StoreSnapshot> stores = snapshots.all();
+        ClusterImage after = lock.confirm(); // knows every user of the snapshots
+        if (!after.virtualServers().keySet().equals(stores.keySet())) {
+            throw new IOException("a virtual server was created or deleted just now; try again");
+        }
+        if (moves) {
+            host.require(UpdateRegistry.of("", Field.SNAPSHOTS.set("")));
+        }
+        return after;
+    }
+
+    /// Waits for the moves whose mail may be hidden in both stores.
+    ///
+    /// @return one that has not got past that in time
+    private Optional<MailMove> awaitCutOvers() throws IOException {
+        Instant deadline = clock.instant().plus(CUT_OVER_WAIT_MAX);
+        while (true) {
+            Optional<MailMove> move =
+                    MailMoves.open(host.newest()).filter(MailMove::cuttingOver).findFirst();
+            if (move.isEmpty() || clock.instant().isAfter(deadline)) {
+                return move;
+            }
+            LockSupport.parkNanos(CATALOG_POLL.toNanos());
+        }
+    }
+
+    /// For a job that has the restorer's lock, which holds moves back. It goes on after a stuck one, which it may
+    // repair.
+    Restoring restoringAfterCutOvers() throws IOException {
+        awaitCutOvers()
+                .ifPresent(move -> report.notes.add(
+                        "The move of " + move.name() + " is stuck in its cut-over; see 'posthouse user moves'."));
+        return restoring();
     }
 
     /// A restore, drill or check can run for days. Cleanup spares the points that existed when it began.

@@ -58,6 +58,11 @@ final class JobLock {
                 .map(millis -> Instant.ofEpochMilli(Long.parseLong(millis)));
     }
 
+    /// The entry of this process' job.
+    synchronized String entry() {
+        return own;
+    }
+
     /// Like [#confirm], but needs no quorum while this node's image shows the lock as held.
     synchronized void check() throws IOException {
         if (!field.text(host.image()).equals(own)) {

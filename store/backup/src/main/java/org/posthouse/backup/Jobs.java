@@ -124,24 +124,26 @@ final class Jobs {
                         case BackupRequest.ListFolders list ->
                             new UserRestore(job.restoring(), list.user(), Long.MAX_VALUE).listFolders();
                         case BackupRequest.RestoreCluster r ->
-                            restoring.run(
-                                    "restore", () -> new ClusterRestore(job.restoring(), r.at()).cluster(r.inPlace()));
+                            restoring.run("restore", () -> new ClusterRestore(job.restoringAfterCutOvers(), r.at())
+                                    .cluster(r.inPlace()));
                         case BackupRequest.RestoreServer r ->
                             restoring.run(
                                     "restore",
                                     () -> r.server() + ": "
-                                            + new ClusterRestore(job.restoring(), r.at())
+                                            + new ClusterRestore(job.restoringAfterCutOvers(), r.at())
                                                     .server(r.server(), r.place()));
                         case BackupRequest.RestoreFolders r ->
                             restoring.run(
                                     "restore",
                                     () -> r.user() + ": "
-                                            + new UserRestore(job.restoring(), r.user(), r.at()).folders(r));
+                                            + new UserRestore(job.restoringAfterCutOvers(), r.user(), r.at())
+                                                    .folders(r));
                         case BackupRequest.RestoreMessages r ->
                             restoring.run(
                                     "restore",
                                     () -> r.user() + ": "
-                                            + new UserRestore(job.restoring(), r.user(), r.at()).messages(r));
+                                            + new UserRestore(job.restoringAfterCutOvers(), r.user(), r.at())
+                                                    .messages(r));
                     });
         }
     }

@@ -7,7 +7,6 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Memos;
-import org.posthouse.mailstore.StoreSnapshot;
 
 /// Which of a store's contents are its own. During a move, both sides have a copy.
 final class Residents {
@@ -35,9 +34,5 @@ final class Residents {
 
     boolean hasTable(String table) {
         return !tables.contains(table);
-    }
-
-    StoreSnapshot.Account only(String owner, StoreSnapshot.Account account) {
-        return account;
     }
 }

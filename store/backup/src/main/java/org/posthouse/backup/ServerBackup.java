@@ -83,7 +83,7 @@ final class ServerBackup {
         Map<String, Point.Listing> changed =
                 new HashMap<>(before.map(Point.Account::listings).orElse(Map.of()));
         Map<String, Point.Listing> listings = new TreeMap<>();
-        StoreSnapshot.Account mailbox = residents.only(user, store.account(user));
+        StoreSnapshot.Account mailbox = store.account(user);
         MovedBodies moved = new MovedBodies(run, user, before);
         for (StoreSnapshot.Folder folder : mailbox.folders()) {
             for (StoreSnapshot.Page page : folder.pages()) {

@@ -65,11 +65,12 @@ final class ServerRestore {
     }
 
     /// Passes over all ids and article numbers that the lost store can have given since the backup.
-    void skipIds() throws IOException {
+    ///
+    /// @param mailboxNext the highest of all servers, since users bring the ids of their folders along
+    void skipIds(long mailboxNext) throws IOException {
         long seconds = Math.max(0, age.toSeconds());
         store.execute(new Action.Restore(new RestoreStep.SkipIds(
-                saved.store().bodyNext() + (seconds + 100) * 10_000,
-                saved.store().mailboxNext() + 100_000 + seconds / 10)));
+                saved.store().bodyNext() + (seconds + 100) * 10_000, mailboxNext + 100_000 + seconds / 10)));
         Map<String, Long> numbers = new TreeMap<>();
         for (Point.Memos page : saved.memos()) {
             if (page.page().table().equals(ArticleNumbers.TABLE)) {

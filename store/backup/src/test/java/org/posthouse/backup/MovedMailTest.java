@@ -1,6 +1,8 @@
 package org.posthouse.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.backup.BackupRequest.Place.AUTOMATIC;
 import static org.posthouse.backup.BackupRequest.Place.IN_PLACE;
 import static org.posthouse.backup.BackupRequest.Place.MISSING;
@@ -10,9 +12,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.moves.MailMove;
+import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.Mailbox;
@@ -203,5 +210,41 @@ class MovedMailTest extends WithBackup {
         node.run(new BackupRequest.RestoreCluster(NEWEST, true));
         assertThat(node.texts(PUBLIC, "Leads")).containsExactly("1 a lead");
         assertThat(folders(node.on("vs2"), PUBLIC)).isEmpty();
+    }
+
+    private void noteMove(boolean cuttingOver) {
+        var move = new MailMove(
+                ANN, "", ANN, "vs1", "vs2", MailMove.Phase.SWITCHED, 1, cuttingOver, false, 0, MailMove.Progress.NONE);
+        node.submit(UpdateRegistry.of("", UpdateRegistry.Write.put(MailMoves.TABLE, ANN, move.encode())));
+    }
+
+    @Test
+    void aBackupHoldsMovesBackAndWaitsForACutOver() throws IOException {
+        switchAnn("vs2"); // which does not show her yet
+        noteMove(true);
+        AtomicInteger looks = new AtomicInteger();
+        node.beforeEachImage = () -> {
+            if (BackupStatus.holdsMoves(node.image()) && looks.incrementAndGet() == 2) {
+                assertThatNoException().isThrownBy(() -> copyAnn("vs1", "vs2"));
+                noteMove(false);
+            }
+        };
+        assertThat(node.run(new BackupRequest.Run()).messages()).isEqualTo(5);
+        assertThat(BackupStatus.holdsMoves(node.image())).isFalse();
+        try (OneNode other = new OneNode(dir.resolve("new"), List.of("vs1", "vs2"))) {
+            other.run(named(new BackupRequest.RestoreCluster(NEWEST, false)));
+            assertThat(folders(other.on("vs2"), ANN)).containsExactly("INBOX", "Work");
+            assertThat(MailMoves.all(other.image())).isEmpty();
+        }
+    }
+
+    @Test
+    void aStuckCutOverFailsABackupButNotARestore() throws IOException {
+        backUp();
+        noteMove(true);
+        node.beforeEachImage = () -> node.now = node.now.plusSeconds(100);
+        assertThatThrownBy(this::backUp).hasMessageContaining("the move of " + ANN + " is stuck");
+        assertThat(BackupStatus.holdsMoves(node.image())).isFalse();
+        assertThat(restore(IN_PLACE, BOB, "INBOX").messages()).isEqualTo(1);
     }
 }

@@ -16,12 +16,15 @@ import java.util.function.BiConsumer;
 import org.posthouse.mail.Octets;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.DeliveryRecords;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.Reads;
 import org.posthouse.mailstore.StorageGroup;
@@ -134,6 +137,8 @@ public final class LinkedSnapshot implements StoreSnapshot {
         List<Metadata> metadata = metadata(Keys.ofMailbox(Keys.ANNOTATION, row.id));
         if (row.isPublic()) {
             addMarks(row.id, metadata);
+        } else if (!Mailbox.communal(row.user)) {
+            addFirstId(row, metadata);
         }
         return new Folder(
                 row.id,
@@ -147,6 +152,14 @@ public final class LinkedSnapshot implements StoreSnapshot {
                 acl,
                 metadata,
                 pages);
+    }
+
+    /// After a move, clients know a folder by another id than the store does.
+    private void addFirstId(MailboxRow row, List<Metadata> to) {
+        long shown = new ObjectNumbers(source).shownTo(row.user, row.number(group.meta().origin));
+        if (shown != row.id && to.stream().noneMatch(each -> each.entry().equals(Annotation.FIRST_ID))) {
+            to.add(new Metadata(row.user, Annotation.FIRST_ID, Long.toString(shown)));
+        }
     }
 
     private void addMarks(long folder, List<Metadata> to) {
