@@ -27,6 +27,9 @@
     @if(!advice.isEmpty())
       @template.part.card(title = "Spam is not filtered", body = @`<p>@template.part.prose(advice) <a href="/spam">See the engines</a></p>`)
     @endif
+    @if(!cluster.status().growthAdvice().isEmpty())
+      @template.part.card(title = "Spreading the load", body = @`<p>@template.part.prose(cluster.status().growthAdvice())</p>`)
+    @endif
     @for(var server : cluster.status().virtualServers())
       @template.moveProgress(server)
     @endfor

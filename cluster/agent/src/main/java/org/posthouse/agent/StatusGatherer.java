@@ -30,6 +30,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.coordinator.GrowthAdvice;
 import org.posthouse.cluster.coordinator.SiteSurvival;
 import org.posthouse.cluster.coordinator.Survival;
 import org.posthouse.cluster.flow.Scanning;
@@ -198,6 +199,7 @@ final class StatusGatherer {
                 image.directory().providers().problems(),
                 engines(image),
                 sites(image, facts, servers),
+                GrowthAdvice.of(image).orElse(""),
                 history.subList(Math.max(0, history.size() - EVENTS_SHOWN), history.size()));
     }
 

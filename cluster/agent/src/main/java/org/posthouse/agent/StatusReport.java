@@ -26,6 +26,7 @@ import org.posthouse.replication.snapshot.CatchUp;
 /// @param frontEnds those that this node hears, or has heard within the last minutes
 /// @param publicAddresses that front ends hold
 /// @param providerProblems of LDAP and the OpenID provider
+/// @param growthAdvice how to make use of all nodes; `""` if there is nothing to do
 public record StatusReport(
         ClusterStatus cluster,
         List<NodeStatus> nodes,
@@ -35,6 +36,7 @@ public record StatusReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Providers.Problem> providerProblems,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineStatus> engines,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiteStatus> sites,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String growthAdvice,
         List<HistoryEntry> events) {
 
     /// A node of an earlier release tells nothing of front ends.
@@ -44,6 +46,7 @@ public record StatusReport(
         providerProblems = providerProblems == null ? List.of() : providerProblems;
         engines = engines == null ? List.of() : engines;
         sites = sites == null ? List.of() : sites;
+        growthAdvice = growthAdvice == null ? "" : growthAdvice;
     }
 
     /// A content scanner.

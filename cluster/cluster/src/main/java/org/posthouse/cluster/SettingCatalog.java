@@ -78,7 +78,13 @@ public final class SettingCatalog {
                     "replace-lost-after",
                     "default",
                     text("minutes, never, or default (15)"),
-                    "How long a node is down before its replica is rebuilt elsewhere."));
+                    "How long a node is down before its replica is rebuilt elsewhere."),
+            Scope.VIRTUAL_SERVER.setting(
+                    ClusterImage.ORGANISATION_LEVEL,
+                    "new-users",
+                    "yes",
+                    text("yes or no"),
+                    "Whether new users and rebalancing may use it."));
 
     /// The [ResourcePolicy] of every resource.
     public static final List<Setting<?>> RESOURCE = List.of(

@@ -50,18 +50,26 @@ public record VirtualServer(
             Failback failback,
             int failovers,
             long failoverPeriodMillis,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long replaceLostAfterMillis) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long replaceLostAfterMillis,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noNewUsers) {
         private static final long FAILOVER_PERIOD_MILLIS = 6 * 3_600_000L;
         private static final long REPLACE_LOST_AFTER_MILLIS = 15 * 60_000;
 
         /// What a virtual server begins with.
         public static Policy first(List<String> preferred, RoomPolicy room) {
-            return new Policy(preferred, List.of(), room, Failback.NEVER, -1, FAILOVER_PERIOD_MILLIS, 0);
+            return new Policy(preferred, List.of(), room, Failback.NEVER, -1, FAILOVER_PERIOD_MILLIS, 0, false);
         }
 
         public Policy preferring(List<String> preferred) {
             return new Policy(
-                    preferred, possibleOwners, room, failback, failovers, failoverPeriodMillis, replaceLostAfterMillis);
+                    preferred,
+                    possibleOwners,
+                    room,
+                    failback,
+                    failovers,
+                    failoverPeriodMillis,
+                    replaceLostAfterMillis,
+                    noNewUsers);
         }
 
         public Policy with(RoomPolicy changed) {
@@ -72,7 +80,8 @@ public record VirtualServer(
                     failback,
                     failovers,
                     failoverPeriodMillis,
-                    replaceLostAfterMillis);
+                    replaceLostAfterMillis,
+                    noNewUsers);
         }
 
         /// How long a node is down before its replica is made anew elsewhere; the greatest number for never.
@@ -83,7 +92,7 @@ public record VirtualServer(
         }
 
         public int needsLevel() {
-            return replaceLostAfterMillis == 0 ? 1 : 2;
+            return noNewUsers ? ClusterImage.ORGANISATION_LEVEL : replaceLostAfterMillis == 0 ? 1 : 2;
         }
 
         /// By name, as operators write them.
@@ -96,6 +105,7 @@ public record VirtualServer(
             properties.put("failover-threshold", failovers < 0 ? "default" : Integer.toString(failovers));
             properties.put("failover-period", Long.toString(failoverPeriodMillis / 3_600_000));
             properties.put("replace-lost-after", minutes(replaceLostAfterMillis));
+            properties.put("new-users", noNewUsers ? "no" : "yes");
             return properties;
         }
 
@@ -126,7 +136,8 @@ public record VirtualServer(
                     preferred.isEmpty() ? Failback.NEVER : failback,
                     failovers,
                     failoverPeriodMillis,
-                    replaceLostAfterMillis);
+                    replaceLostAfterMillis,
+                    noNewUsers);
         }
 
         private static List<String> others(List<String> names, String node) {

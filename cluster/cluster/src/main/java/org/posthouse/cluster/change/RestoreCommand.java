@@ -61,7 +61,8 @@ public sealed interface RestoreCommand extends Command.Family {
                             here.policy().preferredOwners().isEmpty() ? Failback.NEVER : policy.failback(),
                             policy.failovers(),
                             policy.failoverPeriodMillis(),
-                            policy.replaceLostAfterMillis()),
+                            policy.replaceLostAfterMillis(),
+                            policy.noNewUsers()),
                     "policy restored"));
             List<VirtualServer.Resource> wanted = saved.resources().values().stream()
                     .filter(RestoreCommand::portable)

@@ -67,7 +67,14 @@ public final class GroupDecisions {
         int failovers = policy.failovers();
         long period = policy.failoverPeriodMillis();
         long replaceLostAfter = policy.replaceLostAfterMillis();
+        boolean noNewUsers = policy.noNewUsers();
         switch (property) {
+            case "new-users" ->
+                noNewUsers = switch (value) {
+                    case "yes" -> false;
+                    case "no" -> true;
+                    default -> throw new IllegalArgumentException("new-users is 'yes' or 'no', not '" + value + "'");
+                };
             case "preferred-owners" -> preferred = nodes(image, value);
             case "possible-owners" -> possible = nodes(image, value);
             case "room" -> room = RoomPolicy.parse(value);
@@ -99,7 +106,8 @@ public final class GroupDecisions {
                         node + " is a preferred owner, but not a possible owner; possible owners: " + possible);
             }
         }
-        return new VirtualServer.Policy(preferred, possible, room, failback, failovers, period, replaceLostAfter);
+        return new VirtualServer.Policy(
+                preferred, possible, room, failback, failovers, period, replaceLostAfter, noNewUsers);
     }
 
     /// @param value names with commas between; `any` for none

@@ -66,7 +66,11 @@ public final class LdapMerge {
                 : !image.virtualServers().containsKey(server)) {
             objection = ("there is no virtual server " + server).strip();
         } else {
-            return Optional.of(newUsers.place(entry.address(), "", server.isEmpty() ? newUsers.emptiest() : server, 0));
+            return Optional.of(newUsers.place(
+                    entry.address(),
+                    "",
+                    server.isEmpty() || newUsers.isClosed(server) ? newUsers.emptiest() : server,
+                    0));
         }
         notes.add(entry.address() + " is not added: " + objection);
         return Optional.empty();

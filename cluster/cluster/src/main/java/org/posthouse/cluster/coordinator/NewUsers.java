@@ -1,10 +1,12 @@
 package org.posthouse.cluster.coordinator;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
@@ -13,7 +15,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 /// Users in the making, one or a thousand at a time: each is checked against what is there and those before it.
 final class NewUsers {
     private final ClusterImage image;
-    private final SortedMap<String, Integer> users = new TreeMap<>(); // how many each virtual server has
+    private final Map<String, Integer> users = new TreeMap<>(); // how many each virtual server has
     private final Set<String> addresses = new HashSet<>();
     private final List<DirectoryImage.User> added = new ArrayList<>();
 
@@ -46,6 +48,9 @@ final class NewUsers {
             return "no virtual server '" + server + "'; there are "
                     + image.virtualServers().keySet();
         }
+        if (isClosed(server)) {
+            return server + " takes no new users; 'posthouse group prop " + server + " new-users=yes' changes that";
+        }
         added.add(place(address, command.passwordHash(), server, command.quotaBytes()));
         return "";
     }
@@ -59,12 +64,15 @@ final class NewUsers {
         return new DirectoryImage.User(address, passwordHash, server, true, quotaBytes, storeName);
     }
 
+    boolean isClosed(String server) {
+        return image.virtualServers().get(server).policy().noNewUsers();
+    }
+
+    /// One that takes new users, if there is any.
     String emptiest() {
-        String best = users.firstKey();
-        for (String server : image.virtualServers().keySet()) {
-            best = users.get(server) < users.get(best) ? server : best;
-        }
-        return best;
+        return Collections.min(
+                image.virtualServers().keySet(),
+                Comparator.comparing(this::isClosed).thenComparing(users::get));
     }
 
     DirectoryImage.User last() {

@@ -181,7 +181,8 @@ final class ClusterRecoveryTest {
                 policy.failback(),
                 policy.failovers(),
                 policy.failoverPeriodMillis(),
-                0);
+                0,
+                false);
         for (String server : List.of("vs1", "vs2")) {
             image = image.with(new Event.GroupPolicySet(server, stack, "room"), image.version() + 1, NOW);
         }

@@ -62,6 +62,8 @@ public final class StatusText {
             text.append('\n').append(certificates.table());
         }
         StatusReport.spamAdvice(status).ifPresent(advice -> text.append('\n').append(wrapped("", "", advice)));
+        String growth = status.path("growthAdvice").asText("");
+        text.append(growth.isEmpty() ? "" : "\n" + wrapped("", "", growth));
         text.append(scrub(status));
         text.append(backup(Activity.in(status).backup()));
         return text.append(validation(cluster.path("validation"))).toString();

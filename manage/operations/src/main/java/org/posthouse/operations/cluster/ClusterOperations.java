@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
+import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
@@ -41,11 +42,20 @@ public final class ClusterOperations {
                     + " joined. Preferred owners are used where the balance allows. Moves run one at a time, and"
                     + " service continues.")
     record Balance(
-            @Arg(value = "--dry-run", help = "Show what would change, without changing it.")
-            boolean dryRun) implements OperationRequest<Done> {
+            @Arg(value = "--users", help = "Spread the users over the virtual servers instead, by size and activity.")
+            boolean users,
+
+            SpreadOptions options)
+            implements OperationRequest<Done> {
         @Override
         public Done run(Invocation call) throws IOException {
-            return new Done(Rebalance.carryOut(call.control(), dryRun, call::say));
+            if (!users && (options.limit().isPresent() || !options.waiting().wanted())) {
+                throw Failures.invalid("--limit and --no-wait require --users");
+            }
+            return new Done(
+                    users
+                            ? new UserSpreading(call, options).rebalance()
+                            : Rebalance.carryOut(call.control(), options.dryRun(), call::say));
         }
     }
 }

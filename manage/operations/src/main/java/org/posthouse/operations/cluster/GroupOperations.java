@@ -107,6 +107,19 @@ public final class GroupOperations {
     }
 
     @Op(
+            name = "group empty",
+            needs = MANAGE_CLUSTER,
+            is = {CHANGE, TASK, TEXT},
+            help = "Move all users and folders to the other virtual servers while they work, keep new users off"
+                    + " this one, and show what stays.")
+    record Empty(@Arg("GROUP") String name, SpreadOptions options) implements OperationRequest<Done> {
+        @Override
+        public Done run(Invocation call) throws IOException {
+            return new Done(new Emptying(call, name, options).run());
+        }
+    }
+
+    @Op(
             name = "group delete",
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TEXT},
@@ -213,7 +226,7 @@ public final class GroupOperations {
                     + " (comma-separated nodes, or 'any'), room ('one-per-node' or 'stack N'), failback ('never',"
                     + " 'immediate', or UTC hours such as '22-4'), failover-threshold (a number; 'default' is"
                     + " nodes - 1), failover-period (hours), replace-lost-after (minutes until a down node's"
-                    + " replica is rebuilt elsewhere, or 'never'; 'default' is 15).")
+                    + " replica is rebuilt elsewhere, or 'never'; 'default' is 15), new-users ('yes' or 'no').")
     record Prop(
             @Arg("GROUP") String name,
             @Arg("PROPERTY=VALUE") Optional<Assignment> given) implements OperationRequest<PropertyList> {
