@@ -62,6 +62,16 @@ enum Invariant {
     FAR_COPY_GETS_EVERYTHING,
     /// A commit takes less than a round trip to the far copy.
     FAR_COPY_SLOWS_NOTHING,
+    /// A user is served by the virtual server that the directory names, and by no other.
+    ONE_SERVER_FOR_A_USER,
+    /// Whoever serves a user has every message that was acknowledged (P1).
+    NO_MAIL_LOST_BY_A_MOVE,
+    /// A delivery that is repeated across a move arrives once (P2).
+    NO_MAIL_DOUBLED_BY_A_MOVE,
+    /// Once nothing is broken, every move ends within a bound, with the user served and no copy left behind.
+    EVERY_MOVE_ENDS,
+    /// A backup finds each user on the virtual server that its directory names.
+    BACKUP_MISSES_NOBODY,
     /// A node that runs and is reached is not said to be down: a pause of the watcher is no death of the watched.
     NOBODY_ACCUSED_FALSELY,
     /// The image is the same on all nodes at the same version.

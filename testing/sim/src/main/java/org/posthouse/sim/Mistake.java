@@ -58,5 +58,17 @@ enum Mistake {
     /// A leader commits only what the far copy has too.
     COMMIT_WAITS_FOR_FAR_COPY,
     /// Operators are told of every site that its loss is survived.
-    EVERY_SITE_SAID_SURVIVED
+    EVERY_SITE_SAID_SURVIVED,
+    /// The source of a move goes on serving the user.
+    MOVES_WITHOUT_FREEZING,
+    /// What arrived between the copy and the freeze is not sent.
+    MOVE_SKIPS_LAST_CHANGES,
+    /// The records of deliveries stay behind.
+    MOVE_FORGETS_DELIVERIES,
+    /// A new owner serves a frozen user again, without asking the cluster whether the move has switched.
+    THAWS_WITHOUT_CLAIMING,
+    /// A move that is cancelled in its cut-over leaves the user frozen.
+    CANCEL_LEAVES_FROZEN,
+    /// A backup does not wait for the cut-overs that have begun.
+    BACKUP_IGNORES_CUT_OVERS
 }

@@ -32,6 +32,9 @@ final class RaftEntry {
     /// Of a storage group: a client's write, proposed under this epoch.
     record Write(OpenEpoch epoch, long number) implements Payload {}
 
+    /// Of a storage group: a change of a user's mail, proposed under this epoch.
+    record Mail(OpenEpoch epoch, MovedMail.Op op) implements Payload {}
+
     @Override
     public String toString() {
         return term + ":" + payload;

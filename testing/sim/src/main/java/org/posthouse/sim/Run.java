@@ -64,8 +64,12 @@ final class Run {
         world.clients.begin();
         world.time.runUntil(FORMING_MILLIS);
         world.faults.begin();
+        if (world.moving) {
+            world.moves.begin();
+        }
         world.time.runUntil(FORMING_MILLIS + millis);
         world.faults.end();
+        world.moves.end();
         awaitWhole();
         SortedMap<String, OpenEpoch> epochs = epochs();
         world.time.runUntil(world.time.now() + QUIET_MILLIS);
@@ -74,6 +78,9 @@ final class Run {
                 Invariant.NOTHING_GOES_BACK_UNASKED,
                 "all was whole, with epochs " + epochs + "; now they are " + epochs());
         world.images.newest().virtualServers().values().forEach(this::checkKept);
+        if (world.moving) {
+            world.moves.check().checkKept();
+        }
         if (world.layout.isPresent()) {
             SiteCheck.checkFarCopy(world);
             SiteCheck.checkLoss(world);
@@ -98,7 +105,8 @@ final class Run {
             Optional<Violation> missing = missing()
                     .map(what -> new Violation(
                             Invariant.ONLINE_WHEN_ALLOWED, "after " + CALM_MILLIS_MAX / 1000 + " s of calm " + what))
-                    .or(() -> world.layout.flatMap(_ -> SiteCheck.missing(world.images.newest())));
+                    .or(() -> world.layout.flatMap(_ -> SiteCheck.missing(world.images.newest())))
+                    .or(() -> world.moving ? world.moves.check().missing() : Optional.empty());
             if (missing.isPresent()) {
                 wholeSince = world.time.now();
                 if (world.time.now() - begun >= CALM_MILLIS_MAX) {

@@ -3,6 +3,7 @@ package org.posthouse.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,7 +35,7 @@ final class SeedRuns {
 
     private static final int SEVEN = 7;
 
-    /// From this seed on, every third has sites.
+    /// From this seed on, every third has sites, and in another third users move.
     private static final long FIRST_WITH_SITES = 1000;
 
     private SeedRuns() {}
@@ -48,6 +49,9 @@ final class SeedRuns {
         if (seed >= FIRST_WITH_SITES && seed % 3 == 0 && nodes <= 0 && virtualServers <= 0 && !witness) {
             return SiteLayout.size(seed);
         }
+        if (seed >= FIRST_WITH_SITES && seed % 3 == 1 && nodes <= 0 && virtualServers <= 0 && !witness) {
+            return withMoves(seed);
+        }
         int turn = (int) Math.floorMod(seed, (long) SEVEN);
         World.Size own = turn < WITH_WITNESS.size()
                 ? WITH_WITNESS.get(turn)
@@ -57,6 +61,12 @@ final class SeedRuns {
                 virtualServers > 0 ? virtualServers : own.virtualServers(),
                 witness || (nodes <= 0 && own.witness()),
                 nodes <= 0 && virtualServers <= 0 ? SHARED.getOrDefault(turn, 0) : 0);
+    }
+
+    /// A cluster in which users move.
+    static World.Size withMoves(long seed) {
+        World.Size own = seed % SEVEN == 0 ? WITH_WITNESS.getLast() : SIZES.get(Math.floorMod(seed, SIZES.size()));
+        return new World.Size(own.nodes(), own.virtualServers(), own.witness(), 0, Optional.empty(), true);
     }
 
     /// Plays seeds, as many at a time as there are cores.

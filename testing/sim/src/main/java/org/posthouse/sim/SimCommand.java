@@ -47,6 +47,9 @@ final class SimCommand implements Callable<Integer> {
             description = "With sites, in a layout that the seed chooses. Default: every third seed from 1000 on.")
     private boolean sites;
 
+    @Option(names = "--moves", description = "With users who move. Default: another third of the seeds from 1000 on.")
+    private boolean moves;
+
     @Option(
             names = "--seconds",
             defaultValue = "20",
@@ -63,6 +66,9 @@ final class SimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (moves && (sites || nodes > 0 || virtualServers > 0 || witness)) {
+            throw new ParameterException(spec.commandLine(), "--moves chooses the cluster itself");
+        }
         if (sites && (nodes > 0 || virtualServers > 0 || witness)) {
             throw new ParameterException(spec.commandLine(), "--sites chooses the nodes and virtual servers itself");
         }
@@ -89,6 +95,9 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private World.Size size(long one) {
+        if (moves) {
+            return SeedRuns.withMoves(one);
+        }
         return sites ? SiteLayout.size(one) : SeedRuns.size(one, nodes, virtualServers, witness);
     }
 
@@ -152,6 +161,9 @@ final class SimCommand implements Callable<Integer> {
         }
         if (witness) {
             command.append(" --witness");
+        }
+        if (moves) {
+            command.append(" --moves");
         }
         if (sites) {
             command.append(" --sites");

@@ -10,6 +10,7 @@ final class Store implements SimStateMachine {
     private final Agent agent;
     private final String virtualServer;
     private final Id self;
+    private final MovedMail mail;
     private OpenEpoch epoch = new OpenEpoch(0, 0);
     private long openVersion;
     private int writes;
@@ -21,6 +22,7 @@ final class Store implements SimStateMachine {
         this.agent = agent;
         this.virtualServer = virtualServer;
         this.self = self;
+        mail = SimMoves.firstMail(virtualServer);
     }
 
     /// The epoch under which this node owns the virtual server, if it does.
@@ -33,6 +35,10 @@ final class Store implements SimStateMachine {
         return openVersion;
     }
 
+    MovedMail mail() {
+        return mail;
+    }
+
     /// Writes accepted so far: what a read shows.
     int writes() {
         return writes;
@@ -42,6 +48,7 @@ final class Store implements SimStateMachine {
     public boolean apply(int index, RaftEntry entry) {
         return switch (entry.payload) {
             case RaftEntry.Open open -> open(index, entry.term, open);
+            case RaftEntry.Mail change -> change.epoch().equals(epoch) && mail.apply(change.op());
             case RaftEntry.Write write -> write(index, write);
             case RaftEntry.Begin _, RaftEntry.Members _, RaftEntry.Decided _ -> true;
         };

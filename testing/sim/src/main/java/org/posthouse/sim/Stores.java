@@ -59,6 +59,11 @@ final class Stores {
         Judged now = of(virtualServer);
         switch (entry.payload) {
             case RaftEntry.Open open -> open(virtualServer, now, index, open);
+            case RaftEntry.Mail change -> {
+                if (change.epoch().equals(now.epoch)) {
+                    world.moves.check().committed(virtualServer, change.op());
+                }
+            }
             case RaftEntry.Write write -> {
                 boolean current = write.epoch().equals(now.epoch);
                 now.verdicts.put(index, current);

@@ -35,6 +35,9 @@ final class World {
     final SharedFaults sharedFaults;
     final SiteFaults siteFaults;
     final Clients clients;
+    final SimMoves moves;
+    /// Whether users move.
+    final boolean moving;
     final Spoiler spoiler;
     /// The cluster as it was planned before any process started.
     final ClusterImage planned;
@@ -66,7 +69,9 @@ final class World {
         siteFaults = new SiteFaults(this);
         clients = new Clients(this);
         spoiler = new Spoiler(this);
-        planned = SharedPlan.of(plan(size), size.shared());
+        moves = new SimMoves(this);
+        moving = size.moves();
+        planned = moving ? SimMoves.withUsers(plan(size)) : SharedPlan.of(plan(size), size.shared());
         planned.virtualServers().values().stream()
                 .filter(server -> server.shared().isPresent())
                 .forEach(server -> folders.add(server.name()));
@@ -79,7 +84,13 @@ final class World {
     ///
     /// @param witness whether it has a witness besides
     /// @param shared how many of the virtual servers are in shared mode: the first ones
-    record Size(int nodes, int virtualServers, boolean witness, int shared, Optional<SiteLayout> layout) {
+    /// @param moves whether users move between the virtual servers, of which none is shared then
+    record Size(
+            int nodes, int virtualServers, boolean witness, int shared, Optional<SiteLayout> layout, boolean moves) {
+        Size(int nodes, int virtualServers, boolean witness, int shared, Optional<SiteLayout> layout) {
+            this(nodes, virtualServers, witness, shared, layout, false);
+        }
+
         Size(int nodes, int virtualServers, boolean witness, int shared) {
             this(nodes, virtualServers, witness, shared, Optional.empty());
         }
@@ -96,6 +107,7 @@ final class World {
         public String toString() {
             return nodes + " nodes" + (witness ? " and a witness" : "") + ", " + virtualServers + " virtual servers"
                     + (shared > 0 ? ", " + shared + " of them shared" : "")
+                    + (moves ? ", users move" : "")
                     + layout.map(sites -> ", " + sites).orElse("");
         }
     }
