@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
             NewsBench.class,
             BackupBench.class,
             ImportBench.class,
+            MoveBench.class,
             FrontEndBench.class,
             ScanBench.class,
             SieveBench.class,

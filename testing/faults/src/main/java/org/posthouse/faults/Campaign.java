@@ -296,7 +296,10 @@ public abstract class Campaign implements Callable<Integer> {
 
     /// Reads everything that is there and compares it with the ledger.
     public final Ledger.Verdict expectKept(RunningCluster cluster, Ledger sent) throws IOException {
-        List<Ledger.Found> found = ReadBack.everything(cluster);
+        return expectKept(ReadBack.everything(cluster), sent);
+    }
+
+    final Ledger.Verdict expectKept(List<Ledger.Found> found, Ledger sent) {
         Ledger.Verdict verdict = sent.check(found);
         report.figure(verdict.sent(Ledger.Outcome.ACKNOWLEDGED) + " messages acknowledged, "
                 + verdict.lost().count() + " lost, " + verdict.doubled().count() + " doubled");

@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             NewsFeeding.class,
             JmapSync.class,
             MoveIn.class,
+            Moves.class,
             Insisting.class,
             Leaving.class,
             RulesCampaign.class,

@@ -39,6 +39,7 @@ final class Release implements Callable<Integer> {
             "news --rounds 10",
             "jmap",
             "move-in",
+            "moves",
             "console --users 20000",
             "webmail",
             "insisting --rounds 10",

@@ -154,7 +154,8 @@ final class SimMover {
                 SimMoves.owner(node.agent().image(), target),
                 CALL_MILLIS,
                 (owner, say) -> owner.latch(target)
-                        .ifPresentOrElse(open -> SimMoves.propose(owner, target, open, op, say), () -> say.accept(false)),
+                        .ifPresentOrElse(
+                                open -> SimMoves.propose(owner, target, open, op, say), () -> say.accept(false)),
                 said -> then.accept(said.orElse(false)));
     }
 
