@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -19,6 +20,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.util.ExitUtils;
 import org.posthouse.replication.health.LeaderWatchdog;
 import org.posthouse.replication.health.SilenceWatch;
+import org.posthouse.replication.health.Succession;
 import org.posthouse.replication.snapshot.LogRetention;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,7 @@ public final class RatisHost implements ReplicationHost {
     /// The one member of a group that has no other, whichever process opens it.
     private static final MemberId ALONE = new MemberId("alone", 1);
     private static final long TIDY_MILLIS = 5_000;
+    private static final long GREET_AFTER_MILLIS = 250;
 
     private final Settings settings;
     private final SharedRpc rpc;
@@ -234,6 +237,10 @@ public final class RatisHost implements ReplicationHost {
     @Override
     public void returned(String node) {
         groups.values().forEach(group -> group.returned(node));
+        // That has dropped the connections to it, and an election should not have to wait for new ones.
+        CompletableFuture.delayedExecutor(GREET_AFTER_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() ->
+                        groups.values().forEach(group -> group.succession().ifPresent(Succession::keepConnected)));
     }
 
     @Override

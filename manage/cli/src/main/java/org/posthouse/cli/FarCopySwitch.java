@@ -55,7 +55,8 @@ record FarCopySwitch(Recovering recovering, ClusterImage image, Node node) {
                 """
                 + "- Users and settings are as of their last change known here"
                 + (settings.lastMillis() < 0 ? "" : ", " + Recovering.time(settings.lastMillis(), now)) + ".\n"
-                + "- " + String.join(", ", recovering.lostNodes()) + " leave the cluster for good.\n\n"
+                + "- " + String.join(", ", recovering.lostNodes())
+                + (recovering.lostNodes().size() == 1 ? " leaves" : " leave") + " the cluster for good.\n\n"
                 + "Make sure that they are off and stay off. If they are only cut off from here, they are still\n"
                 + "serving, and a switch makes two clusters. If they can come back, waiting loses nothing.\n";
     }

@@ -56,6 +56,31 @@ class StatusTextTest {
         return status;
     }
 
+    private static String site(String name, boolean survived, String copies) {
+        return """
+                {"name": "%s", "farCopy": %b, "nodes": ["n1"], "frontEnds": [], "survivesLoss": %b, "copies": [%s],
+                 "problems": [%s]}""".formatted(
+                        name,
+                        !copies.isEmpty(),
+                        survived,
+                        copies,
+                        survived ? "" : "{\"reason\": \"no heir\", \"remedy\": \"Add one.\"}");
+    }
+
+    @Test
+    void sitesAreATroubleOnlyIfThereAreThreeOrAFarCopyLags() throws IOException {
+        String copy = """
+                {"virtualServer": "vs1", "node": "n9", "state": "following", "lagEntries": 7, "lagSeconds": %d}""";
+        String two = "/sites=[" + site("a", false, "") + "," + site("b", true, "") + ",";
+
+        assertThat(StatusText.of(status(two + site("far", true, copy.formatted(60)) + "]"), NOW))
+                .contains("all is well", "no heir. Add one.", "vs1 on n9: 60 s behind (7 entries)");
+        assertThat(StatusText.of(status(two + site("far", true, copy.formatted(61)) + "]"), NOW))
+                .contains("1 thing is wrong", "The far copy far is not up to date");
+        assertThat(StatusText.of(status(two + site("c", true, "") + "]"), NOW))
+                .contains("1 thing is wrong", "The loss of site a is not survived: no heir", "Do:    Add one.");
+    }
+
     @Test
     void whenAllIsWellItSaysSoAndNothingElse() throws IOException {
         String text = StatusText.of(status(), NOW);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A few seeds of each layout with sites. `./posthouse sim --sites` plays any number.
 class SiteSimulationTest {
-    private static final int SEEDS = 21;
+    private static final int SEEDS = 21 * Integer.getInteger("posthouse.seeds", 1);
 
     @Test
     void theInvariantsHoldWhileSitesAreSetChangedAndLost() {

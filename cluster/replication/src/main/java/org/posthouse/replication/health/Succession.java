@@ -16,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
@@ -38,6 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class Succession {
     private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
     private static final Duration ASK_AGAIN = Duration.ofMillis(100);
+    private static final Duration CANDIDATE_LOOK = Duration.ofMillis(5);
 
     private final GroupName group;
     private final MemberId self;
@@ -152,13 +154,29 @@ public final class Succession {
 
     private void ask() throws InterruptedException {
         RaftPeerId leader = division.getInfo().getLeaderId();
+        long term = division.getInfo().getCurrentTerm();
         boolean silent = leader != null && isSilent() && wouldBeElected();
-        if (silent && isSilent() && leader.equals(division.getInfo().getLeaderId())) {
+        if (silent && stillLost(leader, term)) {
             LOG.info("{}: lost contact with the leader {}; {} stands for election", group, leader, self);
             stand(RaftIds.member(leader));
         } else {
             TimeUnit.MILLISECONDS.sleep(ASK_AGAIN.toMillis());
         }
+    }
+
+    /// Ratis' own timeout may have ended while the others were asked, the likelier the further away they are. They
+    /// then refuse its pre-vote, because granting ours counted as a sign of the leader, and it forgets the leader
+    /// and sleeps another timeout. So that round is waited out here.
+    private boolean stillLost(RaftPeerId leader, long term) throws InterruptedException {
+        DivisionInfo info = division.getInfo();
+        long end = System.nanoTime() + limits.electionMin().toNanos();
+        while (info.isCandidate() && info.getCurrentTerm() == term && System.nanoTime() - end < 0) {
+            TimeUnit.MILLISECONDS.sleep(CANDIDATE_LOOK.toMillis());
+        }
+        RaftPeerId known = info.getLeaderId();
+        return info.isFollower()
+                && info.getCurrentTerm() == term
+                && (known == null || (known.equals(leader) && isSilent()));
     }
 
     private boolean isSilent() {

@@ -28,6 +28,7 @@ record ConsoleChores(RunningSample cluster, Chromium tab, ConsoleTour tour) {
         tab.sees(USER);
         tour.inspect("addresses-list", Look.DESK_LIGHT);
         teamMailbox();
+        sites();
         ConsoleCampaign.deliver(cluster, JOERG, "Minutes");
         ConsoleCampaign.deliver(cluster, JOERG, "Agenda");
         tab.open("/people/user?address=mia@example.org");
@@ -39,6 +40,21 @@ record ConsoleChores(RunningSample cluster, Chromium tab, ConsoleTour tour) {
         submit("/people/user?address=mia@example.org", "End sessions", "Disable", "Enable", "Remove");
         submit("/validation", "Validate now");
         tab.sees("rules kept");
+    }
+
+    /// The other nodes have no site, so nothing moves.
+    private void sites() throws IOException {
+        tab.open("/sites");
+        tab.type("Site", "north");
+        tab.type("Nodes", "n1");
+        tab.type("Front ends", "f1");
+        tab.submit("Set site");
+        tab.sees("not survived");
+        tour.inspect("sites-set", Look.DESK_LIGHT);
+        tab.type("Nodes without a site", "n1");
+        tab.type("Front ends without a site", "f1");
+        tab.submit("Unset site");
+        tab.sees("No machine has a site");
     }
 
     private void teamMailbox() throws IOException {
