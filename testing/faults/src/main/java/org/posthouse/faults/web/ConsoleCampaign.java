@@ -297,10 +297,13 @@ public final class ConsoleCampaign extends Campaign {
     static void deliver(RunningSample cluster, String recipient, String subject) {
         String message = "From: \"%s\" <prize@sender.example>\r\nSubject: %s\r\nX-Campaign: console\r\n\r\nHello\r\n"
                 .formatted(MARKUP, subject);
+        deliver(cluster, recipient, message.getBytes(UTF_8));
+    }
+
+    static void deliver(RunningSample cluster, String recipient, byte[] message) {
         Wait.until("the message is accepted", () -> {
             try (SmtpClient smtp = SmtpClient.connect(SmtpClient.Protocol.SMTP, cluster.smtp(1), SAFE_LIMIT)) {
-                return smtp.deliver("prize@sender.example", recipient, message.getBytes(UTF_8))
-                        .positive();
+                return smtp.deliver("prize@sender.example", recipient, message).positive();
             } catch (RefusedException _) {
                 return false;
             }

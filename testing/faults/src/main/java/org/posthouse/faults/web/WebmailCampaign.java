@@ -39,8 +39,11 @@ public final class WebmailCampaign extends Campaign {
 
     @Option(
             names = "--quick",
-            description = "Only reply, forward, search and make a rule; kill no node, and check one page.")
+            description = "Only reply, forward, search, make a rule and share; kill no node, and check one page.")
     private boolean quick;
+
+    @Option(names = "--sharing", description = "Only use shared folders and a team mailbox.")
+    private boolean onlySharing;
 
     @Option(names = "--pictures", paramLabel = "FOLDER", description = "Save screenshots: desk and phone, both themes.")
     private Optional<Path> pictures = Optional.empty();
@@ -67,7 +70,7 @@ public final class WebmailCampaign extends Campaign {
 
     @Override
     public RunningSample.Layout layout() {
-        return new RunningSample.Layout(3, 1, 1, 1, Map.of());
+        return new RunningSample.Layout(3, 2, 1, 1, Map.of());
     }
 
     @Override
@@ -115,26 +118,50 @@ public final class WebmailCampaign extends Campaign {
         tab.signIn(USER, PASSWORD);
         tab.await(".reading .blank");
         tab.inspect("inbox");
-        tab.attempt("reply", errands::reply);
-        tab.attempt("forward", errands::forward);
-        tab.attempt("search", errands::findInvoice);
-        if (quick) {
+        WebmailSharing sharing = new WebmailSharing(tab, errands, cluster);
+        if (onlySharing) {
+            share(sharing);
+        } else if (quick) {
+            basics(errands);
             tab.attempt("rule", () -> rules.fromMessage(() -> {}));
             tab.openConversation("Floor plan");
             tab.inspect("conversation", List.of(Look.DESK_DARK));
-            report().figure("replied, forwarded, searched and made a rule");
+            share(sharing);
+            report().figure("replied, forwarded, searched, made a rule and shared");
         } else {
+            basics(errands);
             tab.attempt("first-page", this::timeFirstPage);
             tab.attempt("failover", () -> errands.writeThrough(this::killOwner, this::killOwner));
             revive();
             tour(new WebmailTour(tab, errands));
             rules(rules);
+            share(sharing);
             tab.attempt("second-factor", this::secondFactor);
         }
         report().expect(
                         browser.complaints().isEmpty(),
                         "no script fails or breaks the content policy: %s",
                         browser.complaints());
+    }
+
+    private void basics(WebmailErrands errands) throws IOException {
+        tab.attempt("reply", errands::reply);
+        tab.attempt("forward", errands::forward);
+        tab.attempt("search", errands::findInvoice);
+    }
+
+    private void share(WebmailSharing sharing) throws IOException {
+        sharing.setUp();
+        tab.attempt("team", sharing::answerAsTeam);
+        tab.attempt("team-move", () -> sharing.moveOutAndBack(quick ? () -> {} : () -> killOwner("vs2")));
+        revive();
+        tab.attempt("share", sharing::shareAndTakeBack);
+        if (!quick) {
+            tab.attempt("colleague", sharing::colleaguesFolder);
+            tab.attempt("public-folders", sharing::publicFoldersOnTwoServers);
+            tab.attempt("other-server-offline", sharing::otherServerOffline);
+        }
+        sharing.tearDown();
     }
 
     private void tour(WebmailTour tour) throws IOException {
@@ -184,9 +211,13 @@ public final class WebmailCampaign extends Campaign {
     }
 
     private void killOwner() throws IOException {
+        killOwner("vs1");
+    }
+
+    private void killOwner(String server) throws IOException {
         revive();
         ClusterStatus status = cluster.status();
-        killed = status.virtualServer("vs1").orElseThrow().owner();
+        killed = status.virtualServer(server).orElseThrow().owner();
         Processes.kill(status.node(killed).pid());
         report().say("killed the owner, %s", killed);
     }

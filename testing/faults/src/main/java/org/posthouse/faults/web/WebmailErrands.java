@@ -141,12 +141,12 @@ record WebmailErrands(WebmailTab tab, Mailboxes mailboxes) {
         tab.openFolder("Inbox");
     }
 
-    private void send() throws IOException {
+    void send() throws IOException {
         tab.click("Send");
         tab.awaitGone(".composer");
     }
 
-    private List<String> arrived(String subject) throws IOException {
+    List<String> arrived(String subject) throws IOException {
         Wait.until("'" + subject + "' arrives", () -> !messages(COLLEAGUE, "INBOX", subject)
                 .isEmpty());
         return messages(COLLEAGUE, "INBOX", subject);
