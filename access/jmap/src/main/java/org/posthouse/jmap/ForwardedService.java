@@ -22,8 +22,8 @@ final class ForwardedService {
         PeerMessage message = PeerMessage.JSON.readValue(bytes, PeerMessage.class);
         boolean forUser = !message.host().isEmpty();
         if (forUser && jmap.cluster().locate(message.host()) != JmapCluster.Location.HERE) {
-            // The sender repeats its request, and by then has heard of the move.
-            return PeerMessage.JSON.writeValueAsBytes(refusal(Kind.UNKNOWN, "the account has moved"));
+            return PeerMessage.JSON.writeValueAsBytes(
+                    refusal(Kind.NOT_OPEN, StoreException.moving().getMessage()));
         }
         var caller = new JmapCaller(
                 message.user(), store.of(message.user()), InetAddress.ofLiteral(message.client()), message.byCookie());
@@ -37,7 +37,7 @@ final class ForwardedService {
         } catch (MethodException e) {
             answer = refusal(Kind.OVERLOADED, e.getMessage());
         } catch (StoreException e) {
-            if (e.kind() == Kind.NOT_OPEN) {
+            if (e.kind() == Kind.NOT_OPEN && !e.isMoving()) { // after a move, the sender has to look for it anew
                 throw e;
             }
             answer = refusal(e.kind(), e.getMessage());

@@ -2,6 +2,7 @@ package org.posthouse.jmap;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import org.posthouse.directory.Addresses;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
@@ -27,6 +28,12 @@ public interface JmapCluster {
 
     default Location locate(String user) {
         return Location.HERE;
+    }
+
+    /// The owners whose mail is between two virtual servers, so that neither lists it. For a folder that is
+    /// [Mailbox#PUBLIC] or [Mailbox#SHARED].
+    default Set<String> moving() {
+        return Set.of();
     }
 
     /// Hands a message to [Jmap#serve] on the owner of a user's virtual server, and repeats it across a failover.

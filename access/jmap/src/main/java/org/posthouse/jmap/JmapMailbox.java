@@ -9,11 +9,13 @@ import org.posthouse.mailstore.MailboxStatus;
 /// A mailbox as one user sees it (RFC 8621 section 2).
 ///
 /// @param number in its id
+/// @param ownNumber the same, unless it was restored and has taken over another's
 /// @param mailbox the store's
 /// @param name below its parent
 /// @param role `inbox`, `sent` and so on; `""` for none
 public record JmapMailbox(
         long number,
+        long ownNumber,
         Mailbox mailbox,
         MailboxStatus status,
         Rights rights,
@@ -33,10 +35,10 @@ public record JmapMailbox(
     }
 
     public ModSeqs.Key key() {
-        return new ModSeqs.Key(mailbox.id(), number);
+        return new ModSeqs.Key(ownNumber, number);
     }
 
     JmapMailbox withStatus(MailboxStatus newer) {
-        return new JmapMailbox(number, mailbox, newer, rights, parentId, name, role, sortOrder, subscribed);
+        return new JmapMailbox(number, ownNumber, mailbox, newer, rights, parentId, name, role, sortOrder, subscribed);
     }
 }

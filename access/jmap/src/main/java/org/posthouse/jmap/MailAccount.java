@@ -20,6 +20,7 @@ import org.posthouse.jmap.index.ModSeqs;
 import org.posthouse.jmap.mime.MessageSurvey;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.index.MessageRow;
@@ -83,6 +84,12 @@ public final class MailAccount {
     /// The user in whose table its [Journal] and [IdCollisions] are kept. That user is on this virtual server.
     String recordsUser() {
         return communal() ? user() : owner;
+    }
+
+    /// In its states. It rises with a recovery or restore, and stays with a move.
+    long generation() {
+        Epoch _ = store.enter();
+        return store.numbers().generation(recordsUser());
     }
 
     public boolean mayCreateTopLevel() {
@@ -221,9 +228,7 @@ public final class MailAccount {
         if (index == null) {
             indexName = new EmailIndexes.Name(accounts.jmap(), readsAllOfOwner() ? owner : user(), id);
         }
-        EmailIndex used = index == null
-                ? indexes.get(indexName, recordsUser(), store.enter().generation())
-                : index;
+        EmailIndex used = index == null ? indexes.get(indexName, recordsUser(), generation()) : index;
         acquire(used.lock);
         try {
             if (index == null || !user().equals(used.reader)) {

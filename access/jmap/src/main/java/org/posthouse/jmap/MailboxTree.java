@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import org.posthouse.jmap.index.ModSeqs;
 import org.posthouse.mail.MailboxNames;
@@ -20,6 +21,7 @@ import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StoreException;
 
 /// The mailboxes of an account that a user may see, as they were read from the store. Immutable.
@@ -29,7 +31,7 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
     /// The annotation that holds `sortOrder`, which IMAP has no word for.
     public static final String SORT_ORDER = "/private/vendor/posthouse/sort-order";
 
-    /// Added to the number of a mailbox if a restored one has brought that along. No store counts so far.
+    /// Set in the number of a mailbox if a restored one has brought that along. No store counts so far.
     private static final long DISPLACED = 1L << 40;
 
     static MailboxTree read(MailAccount account) {
@@ -37,32 +39,43 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
         String owner = account.owner();
         String prefix = account.accounts().prefix(owner);
         Set<String> subscribed = account.accounts().subscriptions();
-        long generation = store.enter().generation();
+        long generation = account.generation();
         List<Mailbox> listed = store.mailboxes(owner);
+        account.accounts().requireSettled(owner);
+        LongUnaryOperator shown = number -> store.numbers().shownTo(account.recordsUser(), number);
+        Map<Long, Long> ownNumbers =
+                listed.stream().collect(Collectors.toMap(Mailbox::id, each -> shown.applyAsLong(each.number())));
         Map<Long, MailboxFacts> visible = MailboxFacts.read(account, listed);
         Map<String, JmapMailbox> byName = new HashMap<>();
         Set<Long> numbers = new HashSet<>();
         Set<String> roles = new HashSet<>();
-        for (Mailbox mailbox :
-                listed.stream().sorted(Comparator.comparingLong(Mailbox::id)).toList()) {
+        for (Mailbox mailbox : listed.stream()
+                .sorted(Comparator.comparing(each -> ownNumbers.get(each.id())))
+                .toList()) {
             MailboxFacts facts = visible.get(mailbox.id());
             if (facts != null) {
-                long number = noted(facts.ownersNotes(), Annotation.FIRST_ID).orElse(mailbox.id());
+                long own = ownNumbers.get(mailbox.id());
+                long number = noted(facts.ownersNotes(), Annotation.FIRST_ID, 19)
+                        .map(first -> account.communal()
+                                ? shown.applyAsLong(ObjectNumbers.orOriginOf(first, mailbox.number()))
+                                : first)
+                        .orElse(own);
                 if (!numbers.add(number)) { // the older mailbox keeps it
-                    number = numbers.add(mailbox.id()) ? mailbox.id() : mailbox.id() + DISPLACED;
+                    number = numbers.add(own) ? own : own ^ DISPLACED;
                 }
                 String role = account.communal() ? "" : role(mailbox);
                 byName.put(
                         mailbox.name(),
                         new JmapMailbox(
                                 number,
+                                own,
                                 mailbox,
                                 facts.status(),
                                 facts.rights(),
                                 Optional.empty(),
                                 mailbox.name().equals(MailboxNames.INBOX) ? "Inbox" : mailbox.name(),
                                 roles.add(role) ? role : "", // RFC 8621 section 2: no two with the same
-                                noted(facts.notes(), SORT_ORDER).orElse(0L),
+                                noted(facts.notes(), SORT_ORDER, 10).orElse(0L),
                                 subscribed.contains(prefix + mailbox.name())));
             }
         }
@@ -84,6 +97,7 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
             if (parent != null) {
                 return new JmapMailbox(
                         found.number(),
+                        found.ownNumber(),
                         found.mailbox(),
                         found.status(),
                         found.rights(),
@@ -105,10 +119,11 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
     }
 
     /// IMAP clients can write annotations too, so they may hold anything.
-    private static Optional<Long> noted(List<Annotation> notes, String entry) {
+    private static Optional<Long> noted(List<Annotation> notes, String entry, int digitsMax) {
         return notes.stream()
-                .filter(note -> note.entry().equals(entry) && note.value().matches("\\d{1,10}"))
-                .map(note -> Long.valueOf(note.value()))
+                .filter(note -> note.entry().equals(entry) && note.value().matches("\\d{1," + digitsMax + "}"))
+                .map(note -> Long.parseUnsignedLong(note.value()))
+                .filter(number -> number >= 0)
                 .findFirst();
     }
 
@@ -169,7 +184,7 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
     String deliveryState() {
         return Ids.digest(all().stream()
                 .filter(each -> each.readable() && each.status().uidNext() > 1)
-                .map(each -> each.mailbox().id() + ":" + each.status().uidNext())
+                .map(each -> each.ownNumber() + ":" + each.status().uidNext())
                 .sorted()
                 .collect(Collectors.joining(" ")));
     }

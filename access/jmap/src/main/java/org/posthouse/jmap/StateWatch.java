@@ -31,6 +31,7 @@ public final class StateWatch implements MailStore.Watch {
     private Map<String, String> ownStates;
     private Subscriptions subscriptions;
     private long lastChange;
+    private boolean publicFailed;
 
     /// Soft, since there is one for each stream, however many folders there are.
     private SoftReference<Folders> folders = new SoftReference<>(null);
@@ -79,21 +80,41 @@ public final class StateWatch implements MailStore.Watch {
             subscriptions = now;
         }
         Map<String, Map<String, String>> all = new LinkedHashMap<>(Map.of(ownId, ownStates));
-        jmap.account(caller, Ids.PUBLIC_ACCOUNT).ifPresent(account -> {
-            Optional<Map<String, String>> read = Patience.briefly(() -> publicStates(account));
-            if (read.isEmpty()) { // the watch fires when the other virtual server is back
-                folders.clear();
-            }
-            read.ifPresent(states -> all.put(account.id(), states));
-        });
+        jmap.account(caller, Ids.PUBLIC_ACCOUNT)
+                .flatMap(this::tryPublicStates)
+                .ifPresent(states -> all.put(Ids.PUBLIC_ACCOUNT, states));
         all.putAll(shared.states());
         store.confirm(epoch);
         return all;
     }
 
-    /// To be called every second: it notices within a few that an account has been shared or taken back.
-    public void review() {
+    /// To be called every second, for what no store reports.
+    ///
+    /// @return whether to read the states again
+    /// @throws StoreException if the user has moved to another virtual server
+    public boolean review() {
+        if (caller.store().numbers().hasLeft(caller.user())) {
+            throw StoreException.moving();
+        }
         shared.reviewIfDue();
+        return publicFailed;
+    }
+
+    /// Empty while a folder is being moved or its virtual server is down, which must not hold up other accounts.
+    private Optional<Map<String, String>> tryPublicStates(MailAccount account) {
+        Optional<Map<String, String>> states = Optional.empty();
+        try {
+            states = Patience.briefly(() -> publicStates(account));
+        } catch (StoreException e) {
+            if (!e.isMoving()) {
+                throw e;
+            }
+        }
+        publicFailed = states.isEmpty();
+        if (publicFailed) {
+            folders.clear();
+        }
+        return states;
     }
 
     private Map<String, String> publicStates(MailAccount account) {

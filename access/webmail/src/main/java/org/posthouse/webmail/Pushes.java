@@ -82,7 +82,7 @@ final class Pushes {
                 if (visit.signedOut().getAsBoolean()) {
                     break;
                 }
-                watch.review();
+                look |= watch.review();
                 look |= touched.drainPermits() > 0;
                 changed = look && tell(PushState.of(watch, types));
                 keepAlive();

@@ -30,6 +30,11 @@ public class ObjectNumbers {
         return (long) origin << ID_BITS | id;
     }
 
+    /// A number without an origin gets that of another.
+    public static long orOriginOf(long number, long other) {
+        return origin(number) == 0 ? of(origin(other), number) : number;
+    }
+
     private static int origin(long number) {
         return (int) (number >>> ID_BITS);
     }

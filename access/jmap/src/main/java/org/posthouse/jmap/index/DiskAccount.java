@@ -67,7 +67,7 @@ public final class DiskAccount {
                 .read(
                         account.owner(),
                         snapshot -> isCurrent(snapshot, tree)
-                                ? Optional.of(reading.from(new DiskIndex(store, snapshot, catalog)))
+                                ? Optional.of(reading.from(new DiskIndex(account, snapshot, catalog)))
                                 : Optional.empty());
     }
 

@@ -12,14 +12,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.JmapMailbox;
+import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MailboxTree;
 import org.posthouse.jmap.index.DiskRows.EmailRow;
 import org.posthouse.jmap.index.DiskRows.Header;
 import org.posthouse.jmap.index.IndexedEmail.Row;
 import org.posthouse.jmap.index.IndexedMailbox.Gone;
 import org.posthouse.mail.Flags;
-import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.derived.AccountRows;
 import org.posthouse.mailstore.views.MailboxView;
 
@@ -31,7 +33,7 @@ public final class DiskIndex implements AccountIndex {
 
     private static final int SCANNED_MAX = 100_000;
 
-    private final MailStore store;
+    private final MailAccount account;
     private final AccountRows.Snapshot snapshot;
     private final Catalog catalog;
     private final Map<Long, IndexedEmail> emails = new HashMap<>();
@@ -61,7 +63,9 @@ public final class DiskIndex implements AccountIndex {
         static Optional<Catalog> read(
                 AccountRows.Snapshot snapshot, MailboxTree tree, IdCollisions collisions, boolean personal) {
             Header header = Header.decode(snapshot.header());
-            if (header == null || !header.complete() || header.generation() != tree.generation()) {
+            if (header == null
+                    || !header.complete()
+                    || header.generation() != snapshot.version().generation()) {
                 return Optional.empty();
             }
             Map<Long, DiskMailbox> stored = DiskMailbox.all(snapshot);
@@ -93,13 +97,13 @@ public final class DiskIndex implements AccountIndex {
             SortedMap<ModSeqs.Key, Long> known = new TreeMap<>();
             tree.all().forEach(each -> known.put(each.key(), 0L));
             readable.values().forEach(each -> known.put(each.seen.key(), each.modSeq));
-            return new ModSeqs(header.generation(), known);
+            return new ModSeqs(tree.generation(), known);
         }
     }
 
     /// @param catalog of this snapshot, and current
-    DiskIndex(MailStore store, AccountRows.Snapshot snapshot, Catalog catalog) {
-        this.store = store;
+    DiskIndex(MailAccount account, AccountRows.Snapshot snapshot, Catalog catalog) {
+        this.account = account;
         this.snapshot = snapshot;
         this.catalog = catalog;
     }
@@ -119,13 +123,23 @@ public final class DiskIndex implements AccountIndex {
         return catalog.collisions;
     }
 
+    /// The id in the store, also of a deleted mailbox; 0 if it is unknown.
+    long idOf(ModSeqs.Key key) {
+        JmapMailbox present = catalog.tree.byId().get(Ids.mailbox(key.shown()));
+        if (present != null && present.key().equals(key)) {
+            return present.mailbox().id();
+        }
+        ObjectNumbers numbers = account.store().numbers();
+        return numbers.mailboxId(numbers.shownAs(account.owner(), key.id()));
+    }
+
     @Override
     public MailboxCounts counts(ModSeqs.Key key) {
-        IndexedMailbox mailbox = catalog.readable.get(key.id());
+        IndexedMailbox mailbox = catalog.readable.get(idOf(key));
         if (mailbox == null) {
             return new MailboxCounts();
         }
-        MailboxCounts counts = catalog.stored.get(key.id()).counts;
+        MailboxCounts counts = catalog.stored.get(mailbox.id()).counts;
         return catalog.partial && counts.unreadEmails != mailbox.seen.status().unseen()
                 ? recounted(mailbox, counts)
                 : counts;
@@ -134,7 +148,7 @@ public final class DiskIndex implements AccountIndex {
     /// The stored counts take an email as read if any copy is, also one that this reader cannot see.
     private MailboxCounts recounted(IndexedMailbox mailbox, MailboxCounts stored) {
         Set<IndexedEmail> unread = new HashSet<>();
-        MailboxView view = store.view(mailbox.id());
+        MailboxView view = account.store().view(mailbox.id());
         for (int i = 0; i < view.size(); i++) {
             if (!view.flags(i).has(Flags.SEEN)) {
                 Optional.ofNullable(snapshot.get(DiskKeys.uid(mailbox.id(), view.uid(i))))
@@ -154,23 +168,24 @@ public final class DiskIndex implements AccountIndex {
 
     @Override
     public IndexedMailbox history(ModSeqs.Key key, long changedAfter, long goneAfter) {
-        DiskMailbox stored = catalog.stored.get(key.id());
+        long id = idOf(key);
+        DiskMailbox stored = catalog.stored.get(id);
         if (stored == null) {
             return null;
         }
-        IndexedMailbox history = new IndexedMailbox(null, stored.modSeq);
+        IndexedMailbox history = new IndexedMailbox(id, stored.modSeq);
         history.goneAfter = stored.goneAfter;
         if (goneAfter < stored.modSeq || stored.departed()) {
-            byte[] from = DiskKeys.change(DiskKeys.GONE, key.id(), goneAfter + 1, 0);
-            scan(DiskKeys.GONE, key.id(), from, (at, value) -> history.gone.add(DiskRows.decodeGone(at, value)));
+            byte[] from = DiskKeys.change(DiskKeys.GONE, id, goneAfter + 1, 0);
+            scan(DiskKeys.GONE, id, from, (at, value) -> history.gone.add(DiskRows.decodeGone(at, value)));
         }
         if (stored.departed()) {
             return history;
         }
-        if (!catalog.readable.get(key.id()).seen.key().equals(key)) { // to clients, it has become another mailbox
-            changed(key.id(), 0).forEach(row -> history.gone.add(Gone.of(row, Long.MAX_VALUE)));
+        if (!catalog.readable.get(id).seen.key().equals(key)) { // to clients, it has become another mailbox
+            changed(id, 0).forEach(row -> history.gone.add(Gone.of(row, Long.MAX_VALUE)));
         } else if (changedAfter < stored.modSeq) {
-            history.link(changed(key.id(), changedAfter));
+            history.link(changed(id, changedAfter));
         }
         return history;
     }

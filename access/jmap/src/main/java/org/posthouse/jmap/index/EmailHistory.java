@@ -60,23 +60,23 @@ public final class EmailHistory {
             for (Row row = mailbox.newest; row != null && row.modSeq > from.of(key); row = row.older) {
                 touch(row.email.number, row.email.thread);
             }
-            reachBack(store, key, mailbox, earliest);
+            reachBack(store, mailbox, earliest);
             expunged(store, key, mailbox, earliest);
         }
     }
 
     /// Asks the store for expunges from before the index was made.
-    private static void reachBack(MailStore store, ModSeqs.Key key, IndexedMailbox mailbox, long modSeq) {
+    private void reachBack(MailStore store, IndexedMailbox mailbox, long modSeq) {
         if (modSeq >= mailbox.goneAfter) {
             return;
         }
-        if (store.mailbox(key.id()).isEmpty()) {
+        if (index.tree().all().stream().noneMatch(each -> each.mailbox().id() == mailbox.id())) {
             throw MethodException.cannotCalculateChanges("a mailbox has gone since, and what it held is not known");
         }
-        if (store.expunged(key.id(), modSeq).count() > EmailIndex.GONE_MAX) {
+        if (store.expunged(mailbox.id(), modSeq).count() > EmailIndex.GONE_MAX) {
             throw MethodException.cannotCalculateChanges("more than " + EmailIndex.GONE_MAX + " messages have gone");
         }
-        List<Gone> earlier = store.changes(key.id(), modSeq).expunged().stream()
+        List<Gone> earlier = store.changes(mailbox.id(), modSeq).expunged().stream()
                 .filter(gone -> gone.modSeq() <= mailbox.goneAfter)
                 .map(Gone::of)
                 .toList();
@@ -92,7 +92,7 @@ public final class EmailHistory {
             boolean after = gone.wasThere(to.of(key));
             if (before || after) {
                 if (gone.numbers() == null) {
-                    MessageRow row = store.message(key.id(), gone.uid())
+                    MessageRow row = store.message(mailbox.id(), gone.uid())
                             .orElseThrow(() -> MethodException.cannotCalculateChanges("this state is too old"));
                     gone = gone.with(
                             row, index.collisions().numbers(store, List.of(row)).getFirst());

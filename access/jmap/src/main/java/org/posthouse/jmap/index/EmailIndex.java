@@ -182,7 +182,9 @@ public final class EmailIndex implements AccountIndex {
 
     private boolean follow(MailStore store, JmapMailbox seen) throws IOException {
         IndexedMailbox mailbox = mailboxes.get(seen.key());
-        if (mailbox != null) {
+        if (mailbox != null && mailbox.id() != seen.mailbox().id()) { // it has moved, and its bodies have other ids
+            depart(seen.key());
+        } else if (mailbox != null) {
             mailbox.seen = seen;
             long modSeq = seen.status().highestModSeq();
             if (modSeq == mailbox.modSeq) {

@@ -15,6 +15,8 @@ import org.posthouse.mailstore.views.Changes;
 /// A mailbox in an [EmailIndex], under whose lock it is read and changed: its messages by UID and by mod-sequence,
 /// and what was expunged from it. A [DiskIndex] fills in only what a method asks for.
 public final class IndexedMailbox {
+    private final long id;
+
     /// By UID.
     final List<Row> rows = new ArrayList<>();
 
@@ -58,13 +60,19 @@ public final class IndexedMailbox {
     }
 
     IndexedMailbox(JmapMailbox seen, long modSeq) {
+        this(seen.mailbox().id(), modSeq);
         this.seen = seen;
+    }
+
+    IndexedMailbox(long id, long modSeq) {
+        this.id = id;
         this.modSeq = modSeq;
         this.goneAfter = modSeq;
     }
 
+    /// In the store.
     long id() {
-        return seen.mailbox().id();
+        return id;
     }
 
     /// Where a UID is among the rows, or -1.

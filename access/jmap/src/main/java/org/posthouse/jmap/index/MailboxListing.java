@@ -24,16 +24,18 @@ public final class MailboxListing implements StandardQuery.Results {
 
     private final DiskIndex index;
     private final ModSeqs.Key mailbox;
+    private final long mailboxId;
     private final NavigableMap<byte[], Part> byKey = new TreeMap<>(Arrays::compareUnsigned);
     private final NavigableMap<Integer, Part> byPosition = new TreeMap<>();
 
     private MailboxListing(DiskIndex index, ModSeqs.Key mailbox, boolean collapses) {
         this.index = index;
         this.mailbox = mailbox;
+        this.mailboxId = index.idOf(mailbox);
         this.collapses = collapses;
         int position = 0;
         for (Map.Entry<byte[], ListRanges.Range> range :
-                index.ranges(mailbox.id()).ranges.entrySet()) {
+                index.ranges(mailboxId).ranges.entrySet()) {
             Part part = new Part(
                     range.getKey(),
                     position,
@@ -98,10 +100,10 @@ public final class MailboxListing implements StandardQuery.Results {
     @Override
     public int indexOf(String id) {
         IndexedEmail email = index.email(Ids.number('M', id));
-        if (email == null || !email.any(row -> row.mailbox.id() == mailbox.id())) {
+        if (email == null || !email.any(row -> row.mailbox.id() == mailboxId)) {
             return -1;
         }
-        byte[] key = DiskKeys.byDate(mailbox.id(), email.receivedAt, email.number);
+        byte[] key = DiskKeys.byDate(mailboxId, email.receivedAt, email.number);
         Part part = byKey.floorEntry(key).getValue();
         part.readWhile(() -> Arrays.compareUnsigned(part.next, key) <= 0);
         int at = part.emails.indexOf(email.number);
@@ -123,7 +125,7 @@ public final class MailboxListing implements StandardQuery.Results {
 
         void readWhile(BooleanSupplier wanted) {
             if (emails.size() < size && wanted.getAsBoolean()) {
-                index.scan(DiskKeys.BY_DATE, mailbox.id(), next, (key, value) -> {
+                index.scan(DiskKeys.BY_DATE, mailboxId, next, (key, value) -> {
                     if (!collapses || DiskRows.Listed.isHead(value)) {
                         emails.add(DiskKeys.emailOfByDate(key));
                     }

@@ -16,7 +16,7 @@ import org.posthouse.jmap.MethodException;
 /// How far each mailbox of an account has come: what a state string says. Mod-sequences are replicated, so it means
 /// the same on every owner. A recovery or a restore may give them again; it also raises the generation.
 ///
-/// @param generation of the store's epochs
+/// @param generation of the account, which a move does not change
 /// @param mailboxes mod-sequences; 0 for one that the user may see but not read
 public record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
     /// A longer list would make a string of more than about 1 kB. It is named by its hash instead, which an owner
@@ -30,7 +30,7 @@ public record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
 
     /// A mailbox under one JMAP id. Under another, clients take it for another mailbox.
     ///
-    /// @param id in the store
+    /// @param id its own number, which stays when it moves to another virtual server
     /// @param shown the number in its JMAP id
     public record Key(long id, long shown) implements Comparable<Key> {
         @Override
@@ -124,7 +124,9 @@ public record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
                 id += step >>> 1;
                 mailboxes.put(new Key(id, (step & 1) == 0 ? id : read(bytes)), read(bytes));
             }
-            return bytes.hasRemaining() ? null : new ModSeqs(generation, mailboxes);
+            return bytes.hasRemaining() || mailboxes.values().stream().anyMatch(modSeq -> modSeq < 0)
+                    ? null
+                    : new ModSeqs(generation, mailboxes);
         } catch (IllegalArgumentException | BufferUnderflowException _) {
             return null;
         }
@@ -132,7 +134,7 @@ public record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
 
     private static void write(long number, ByteArrayOutputStream out) {
         long rest = number;
-        for (; rest >= 0x80; rest >>>= 7) {
+        for (; rest >>> 7 != 0; rest >>>= 7) {
             out.write((int) rest | 0x80);
         }
         out.write((int) rest);
@@ -140,7 +142,7 @@ public record ModSeqs(long generation, SortedMap<Key, Long> mailboxes) {
 
     private static long read(ByteBuffer in) {
         long number = 0;
-        for (int shift = 0; shift < 63; shift += 7) {
+        for (int shift = 0; shift < 64; shift += 7) {
             byte next = in.get();
             number |= (next & 0x7fL) << shift;
             if (next >= 0) {
