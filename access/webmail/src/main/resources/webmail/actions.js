@@ -113,7 +113,7 @@ export async function move(threadIds) {
 export async function moveToRole(threadIds, role) {
   const {accountId} = view;
   if (scope()?.role === role || !mayFileAs(role, accountId, scope())) return;
-  await moveTo(threadIds, accountId === ownAccount() ? await needFolder(role) : folderByRole(role, accountId));
+  await moveTo(threadIds, await needFolder(role, accountId));
 }
 
 export async function remove(threadIds) {

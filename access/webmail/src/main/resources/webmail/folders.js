@@ -1,5 +1,5 @@
 // The folders (JMAP's mailboxes) of the reader's own account, of those that others share, and the public ones.
-import {MAIL, Refusal, call, ownAccount, session, sessionEvents} from './jmap.js';
+import {MAIL, call, ownAccount, session, sessionEvents} from './jmap.js';
 import {language, t} from './words.js';
 
 const ROLES = ['inbox', 'drafts', 'sent', 'archive', 'junk', 'trash'];
@@ -11,9 +11,6 @@ export const folderEvents = new EventTarget();
 
 /** The out-of-office reply: isEnabled, fromDate, toDate. It is loaded with the folders, since the inbox shows it. */
 export const vacation = {};
-
-/** Accounts whose server did not answer when last asked. */
-export const unavailable = new Set();
 
 export const isPublic = accountId => accountId === 'public';
 
@@ -27,6 +24,7 @@ export const accounts = () => Object.keys(session.accounts)
   .filter(id => MAIL in session.accounts[id].accountCapabilities)
   .sort((a, b) => accountRank(a) - accountRank(b) || accountName(a).localeCompare(accountName(b), language));
 
+sessionEvents.addEventListener('availability', () => folderEvents.dispatchEvent(new Event('change')));
 sessionEvents.addEventListener('change', () => {
   [...byAccount.keys()].filter(id => !session.accounts[id]).forEach(id => byAccount.delete(id));
   folderEvents.dispatchEvent(new Event('change'));
@@ -46,14 +44,7 @@ export const pictureOf = folder =>
 
 export async function loadFolders(accountId) {
   const own = accountId === ownAccount() ? [['VacationResponse/get', {properties: VACATION}]] : [];
-  const [{list}, away] = await call(accountId, ['Mailbox/get', {ids: null}], ...own).catch(failure => {
-    if (failure instanceof Refusal && failure.problem.type === 'serverUnavailable') {
-      unavailable.add(accountId);
-      folderEvents.dispatchEvent(new Event('change'));
-    }
-    throw failure;
-  });
-  unavailable.delete(accountId);
+  const [{list}, away] = await call(accountId, ['Mailbox/get', {ids: null}], ...own);
   Object.assign(vacation, away?.list[0]);
   const ids = new Set(list.map(folder => folder.id));
   const rank = folder => ROLES.includes(folder.role) ? ROLES.indexOf(folder.role) : ROLES.length;
@@ -73,21 +64,25 @@ export async function loadFolders(accountId) {
 export const mayRemoveFrom = (accountId, folder) =>
   (folder ? [folder] : foldersOf(accountId)).some(each => each.myRights.mayRemoveItems);
 
-/** Whether emails can be moved from a folder to the one with a role in the same account. */
-export const mayFileAs = (role, accountId, folder) => accountId === ownAccount()
+export const mayCreateTopLevel = accountId =>
+  session.accounts[accountId]?.accountCapabilities[MAIL].mayCreateTopLevelMailbox;
+
+/** Whether emails can be moved from a folder to the one with a role in the same account, which may have to be made. */
+export const mayFileAs = (role, accountId, folder) => accountId !== 'shared' && mayCreateTopLevel(accountId)
   || mayRemoveFrom(accountId, folder) && Boolean(folderByRole(role, accountId)?.myRights.mayAddItems);
 
 /** Whether emails that go from a folder to a target leave their originals behind. */
 export const onlyCopies = (accountId, folder, target) =>
   !mayRemoveFrom(accountId, folder) || accountId !== target.accountId && [accountId, target.accountId].some(isPublic);
 
-/** The reader's folder with this role. It is made when first needed. */
-export async function needFolder(role) {
+/** The folder with this role. It is made when first needed. */
+export async function needFolder(role, accountId = ownAccount()) {
   const name = role[0].toUpperCase() + role.slice(1);
-  const found = () => folderByRole(role) ?? foldersOf(ownAccount()).find(each => !each.depth && each.name === name);
+  const found = () => folderByRole(role, accountId)
+    ?? foldersOf(accountId).find(each => !each.depth && each.name === name);
   if (!found()) {
-    await call(ownAccount(), ['Mailbox/set', {create: {folder: {name, role, isSubscribed: true}}}]);
-    await loadFolders(ownAccount());
+    await call(accountId, ['Mailbox/set', {create: {folder: {name, role, isSubscribed: true}}}]);
+    await loadFolders(accountId);
   }
   return found();
 }

@@ -24,8 +24,11 @@ const REPEAT_MILLIS_MAX = 5 * 60_000;
 /** @type {Record<string, any>} The session resource (RFC 8620, 2), once connect() has returned. */
 export const session = {};
 
-/** Fires 'change' when accounts may have been shared or taken back. */
+/** Fires 'change' when accounts may have been shared or taken back, and 'availability' when `unavailable` changes. */
 export const sessionEvents = new EventTarget();
+
+/** Others' accounts whose server did not answer when last asked. */
+export const unavailable = new Set();
 
 export const ownAccount = () => session.primaryAccounts[MAIL];
 
@@ -140,11 +143,19 @@ export async function call(accountId, ...calls) {
   const needed = calls.map(([name]) => CAPABILITIES[name.split('/')[0]] ?? MAIL);
   if (SHARING in session.capabilities) needed.push(SHARING);
   const methodCalls = calls.map(([name, given], i) => [name, {accountId, ...given}, `${i}`]);
+  const reads = !calls.some(([name]) => /\/(set|copy|import)$/.test(name));
+  // A change would wait for minutes, and hold one of the browser's few connections.
+  if (!reads && unavailable.has(accountId)) throw new Refusal({type: 'serverUnavailable'});
   const answer = preloads.get(JSON.stringify(methodCalls)) ?? await request(served(session.apiUrl), {
-    reads: !calls.some(([name]) => /\/(set|copy|import)$/.test(name)),
+    reads,
     body: {using: [...new Set([CORE, MAIL, ...needed])], methodCalls},
   });
   if (answer.sessionState && answer.sessionState !== session.state) await reconnect();
+  const down = answer.methodResponses[0][1].type === 'serverUnavailable';
+  if (reads && accountId !== ownAccount() && down !== unavailable.has(accountId)) {
+    unavailable[down ? 'add' : 'delete'](accountId);
+    sessionEvents.dispatchEvent(new Event('availability'));
+  }
   return calls.map(([, , options], i) => {
     const [name, result] = answer.methodResponses.find(response => response[2] === `${i}`);
     if (name === 'error' && options?.optional) return null;

@@ -1,7 +1,7 @@
 // The list of conversations, and the buttons that act on them.
 import {avatar, blank, commandButton, fill, h, icon, nameOf} from './dom.js';
-import {accountName, folderById, mayFileAs, pictureOf, unavailable, vacation} from './folders.js';
-import {ownAccount, session} from './jmap.js';
+import {accountName, folderById, mayFileAs, pictureOf, vacation} from './folders.js';
+import {ownAccount, session, unavailable} from './jmap.js';
 import {link, route} from './route.js';
 import {searchForm} from './search.js';
 import {changed, emailsHere, emailsOf, scope, selected, showMore, shownRows, snippets, view} from './threads.js';

@@ -1,6 +1,6 @@
 // Hears of changes by event source (RFC 8620, 7.3).
-import {accounts, loadFolders, unavailable} from './folders.js';
-import {Refusal, ownAccount, reconnect, served, session, sessionEvents} from './jmap.js';
+import {accounts, loadFolders} from './folders.js';
+import {Refusal, ownAccount, reconnect, served, session, sessionEvents, unavailable} from './jmap.js';
 import {reload, view} from './threads.js';
 
 const PING_SECONDS = 30;

@@ -1,7 +1,7 @@
 // The column with the folders; a drawer on narrow screens.
 import {commandButton, fill, h, icon, logo, preference} from './dom.js';
-import {accountName, accounts, foldersOf, hasRole, pictureOf, unavailable} from './folders.js';
-import {MAIL, ownAccount, session} from './jmap.js';
+import {accountName, accounts, foldersOf, hasRole, mayCreateTopLevel, pictureOf} from './folders.js';
+import {ownAccount, session, unavailable} from './jmap.js';
 import {link, route} from './route.js';
 import {view} from './threads.js';
 import {number, t} from './words.js';
@@ -42,14 +42,13 @@ function sharedGroup(accountId) {
   const name = accountName(accountId);
   const open = !folded(accountId);
   const unread = !open && folders.find(folder => folder.role === 'inbox')?.unreadEmails;
-  const mayCreate = session.accounts[accountId].accountCapabilities[MAIL].mayCreateTopLevelMailbox
-    || folders.some(folder => folder.myRights.mayCreateChild);
+  const mayCreate = mayCreateTopLevel(accountId) || folders.some(folder => folder.myRights.mayCreateChild);
   return (folders.length || mayCreate || unavailable.has(accountId)) && [
     h('div.group',
       h('button.fold',
         {'aria-expanded': `${open}`, title: name, 'data-fold': accountId, 'data-key': `fold/${accountId}`},
         h('bdi', {class: name.includes('@') && 'owner'}, name), unread && h('span.count', number(unread))),
-      open && mayCreate && newFolderButton(accountId, t('newFolderIn', {name}))),
+      open && mayCreate && !unavailable.has(accountId) && newFolderButton(accountId, t('newFolderIn', {name}))),
     open && unavailable.has(accountId) && h('p.muted.absent', t('unavailable')),
     open && folders.length && h('ul', {'aria-label': name}, folders.map(entry)),
   ];

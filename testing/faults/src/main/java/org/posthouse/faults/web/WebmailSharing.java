@@ -46,7 +46,7 @@ record WebmailSharing(WebmailTab tab, WebmailErrands errands, RunningSample clus
         errands.send();
         String answer = errands.arrived("Re: " + QUESTION).getFirst();
         tab.report()
-                .expect(answer.contains("From: Studio <" + TEAM + ">"), "a team's reply is from the team: %s", answer);
+                .expect(answer.contains("From: Studio <" + TEAM + ">"), "a reply is from the team's address");
         tab.sees("Sent by: " + USER);
     }
 
@@ -155,7 +155,7 @@ record WebmailSharing(WebmailTab tab, WebmailErrands errands, RunningSample clus
         tab.page()
                 .locator(".tree ul[aria-label='" + owner + "'] a:has(bdi:text-is('" + folder + "'))")
                 .click();
-        tab.await(".list:has(.whose:text-is('" + owner + "')) .rows[aria-busy=false]");
+        tab.await(".list:has(.whose:text-is('" + owner + "')):has(.rows[aria-busy=false])");
     }
 
     private static byte[] message(String subject) {
