@@ -17,13 +17,12 @@ final class ForwardedService {
 
     private ForwardedService() {}
 
-    /// @throws StoreException if the message is to be sent again, to the next owner
+    /// @throws StoreException if the message is to be sent again, to the next owner or virtual server
     static byte[] serve(Jmap jmap, MailStore store, byte[] bytes) throws IOException {
         PeerMessage message = PeerMessage.JSON.readValue(bytes, PeerMessage.class);
         boolean forUser = !message.host().isEmpty();
         if (forUser && jmap.cluster().locate(message.host()) != JmapCluster.Location.HERE) {
-            return PeerMessage.JSON.writeValueAsBytes(
-                    refusal(Kind.NOT_OPEN, StoreException.moving().getMessage()));
+            throw StoreException.moving();
         }
         var caller = new JmapCaller(
                 message.user(), store.of(message.user()), InetAddress.ofLiteral(message.client()), message.byCookie());
@@ -37,7 +36,7 @@ final class ForwardedService {
         } catch (MethodException e) {
             answer = refusal(Kind.OVERLOADED, e.getMessage());
         } catch (StoreException e) {
-            if (e.kind() == Kind.NOT_OPEN && !e.isMoving()) { // after a move, the sender has to look for it anew
+            if (e.kind() == Kind.NOT_OPEN) {
                 throw e;
             }
             answer = refusal(e.kind(), e.getMessage());

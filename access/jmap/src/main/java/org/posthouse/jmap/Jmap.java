@@ -56,7 +56,6 @@ public final class Jmap implements AutoCloseable {
     private final JmapCluster cluster;
     private final AccountQuota quotas;
     private final Journal journal = new Journal(InstantSource.system());
-    private final RecentGrants recentGrants = new RecentGrants();
     private final ChangedFolders changedFolders = new ChangedFolders();
     private final Map<String, JmapMethod> methods = new HashMap<>();
     private final ObjectNode capabilities;
@@ -210,10 +209,6 @@ public final class Jmap implements AutoCloseable {
 
     JmapCluster cluster() {
         return cluster;
-    }
-
-    RecentGrants recentGrants() {
-        return recentGrants;
     }
 
     EmailIndexes indexes() {

@@ -16,7 +16,6 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
-import org.posthouse.mailstore.StoreException;
 
 /// The accounts of one user during one request, and where each is served (docs/design/web.md).
 ///
@@ -80,7 +79,9 @@ public final class JmapAccounts {
 
     private Optional<String> owner(String id) {
         if (guest.isPresent()) {
-            requireSettled(guest.get().host());
+            if (!granted().containsKey(guest.get().host())) {
+                var _ = caller.store().mailboxes(guest.get().host()); // throws if the mail is only hidden for its move
+            }
             return Optional.of(guest.get().host())
                     .filter(host -> id.equals(Ids.account(host)) && granted().containsKey(host));
         }
@@ -88,20 +89,14 @@ public final class JmapAccounts {
             return Optional.of(caller.user());
         }
         if (id.equals(Ids.PUBLIC_ACCOUNT)) {
+            // A folder that is being moved is listed, but has no metadata.
             return Optional.of(Mailbox.PUBLIC)
                     .filter(_ -> new PublicFolders(view()).exist()
-                            || cluster().moving().contains(Mailbox.PUBLIC));
+                            || !view().mailboxes(Mailbox.PUBLIC).isEmpty());
         }
         return granted().keySet().stream()
                 .filter(owner -> id.equals(idOf(owner)))
                 .findFirst();
-    }
-
-    /// @throws StoreException that has the request repeated, if some of an owner's mailboxes are in no list just now
-    void requireSettled(String owner) {
-        if (!owner.equals(caller.user()) && cluster().moving().contains(owner)) {
-            throw StoreException.moving();
-        }
     }
 
     private boolean isLocal(String owner) {
@@ -143,9 +138,6 @@ public final class JmapAccounts {
                             !Mailbox.communal(owner) && cluster().locate(owner) == JmapCluster.Location.NOWHERE);
             if (cluster().administersShared(user)) {
                 granted.putIfAbsent(Mailbox.SHARED, List.of());
-            }
-            if (guest.isEmpty()) {
-                granted = jmap.recentGrants().bridged(user, granted, cluster().moving());
             }
         }
         return granted;

@@ -2,11 +2,11 @@ package org.posthouse.jmap;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
 import org.posthouse.directory.Addresses;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.sharing.ClusterStores;
 
 /// What one virtual server's JMAP needs from the rest of the cluster to share mailboxes.
 public interface JmapCluster {
@@ -30,10 +30,9 @@ public interface JmapCluster {
         return Location.HERE;
     }
 
-    /// The owners whose mail is between two virtual servers, so that neither lists it. For a folder that is
-    /// [Mailbox#PUBLIC] or [Mailbox#SHARED].
-    default Set<String> moving() {
-        return Set.of();
+    /// Behind the [#view], if that reaches other virtual servers.
+    default Optional<ClusterStores> others() {
+        return Optional.empty();
     }
 
     /// Hands a message to [Jmap#serve] on the owner of a user's virtual server, and repeats it across a failover.

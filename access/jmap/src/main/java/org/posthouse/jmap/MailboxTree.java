@@ -41,7 +41,6 @@ public record MailboxTree(long generation, Map<String, JmapMailbox> byId) {
         Set<String> subscribed = account.accounts().subscriptions();
         long generation = account.generation();
         List<Mailbox> listed = store.mailboxes(owner);
-        account.accounts().requireSettled(owner);
         LongUnaryOperator shown = number -> store.numbers().shownTo(account.recordsUser(), number);
         Map<Long, Long> ownNumbers =
                 listed.stream().collect(Collectors.toMap(Mailbox::id, each -> shown.applyAsLong(each.number())));

@@ -54,6 +54,7 @@ class SharingTest {
                 Principals.id(with.address()),
                 rights);
         assertThat(answer.get("notUpdated").isNull()).as("%s", answer).isTrue();
+        cluster.publish();
     }
 
     private String file(JmapFixture.User owner, String folder, String message, Flags flags) {
@@ -297,6 +298,7 @@ class SharingTest {
 
         cluster.fixture(ann).execute(new Action.SetAcl(id, bob.address(), Action.Change.REPLACE, Rights.of("lrt")));
         cluster.fixture(ann).execute(new Action.SetAcl(id, "-anyone", Action.Change.REPLACE, Rights.of("x")));
+        cluster.publish();
         String state = ann.account().mailboxState();
         ann.call("Mailbox/set", "{update: {%s: {'shareWith/%s/maySetSeen': true}}}", project, principal);
         assertThat(ann.account().mailboxState()).isNotEqualTo(state);
@@ -313,6 +315,7 @@ class SharingTest {
                         .findValuesAsText("type"))
                 .containsExactly("forbidden");
         ann.call("Mailbox/set", update, anns, project, "null");
+        cluster.publish();
         assertThat(session().get("accounts").has(anns)).isFalse();
     }
 }

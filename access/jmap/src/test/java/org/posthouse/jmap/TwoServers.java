@@ -5,31 +5,78 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.imap.search.RemoteText;
 import org.posthouse.jmap.index.EmailIndexes;
+import org.posthouse.link.Link;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.mailstore.Mailbox;
-import org.posthouse.mailstore.views.Watches;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.HomeServer;
+import org.posthouse.sharing.ServerMap;
 
 /// JMAP on two virtual servers, 0 and 1, whose messages to each other can fail.
-final class TwoServers implements AutoCloseable {
-    private static final JmapFixture SECOND = new JmapFixture();
+final class TwoServers implements ServerMap, AutoCloseable {
+    /// The last stays empty.
+    private static final List<JmapFixture> FIXTURES = List.of(new JmapFixture(), new JmapFixture(), new JmapFixture());
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(SECOND::close));
+        FIXTURES.forEach(fixture -> Runtime.getRuntime().addShutdownHook(new Thread(fixture::close)));
     }
 
     private final String domain = UUID.randomUUID() + ".example";
     private final Map<String, Server> homes = new ConcurrentHashMap<>();
-    private final List<Server> servers = List.of(new Server(JmapFixture.shared()), new Server(SECOND));
+    private final List<Server> servers = List.of(new Server(0), new Server(1));
     private final AtomicInteger untilLoss = new AtomicInteger(-1);
+
+    private final AtomicInteger untilFailure = new AtomicInteger();
+    private final List<String> spare = new ArrayList<>();
+    private volatile ClusterStores stores;
+
+    TwoServers() {
+        connect();
+    }
+
+    private void connect() {
+        stores = new ClusterStores(this);
+        RemoteText.offer(stores, _ -> Optional.empty());
+        stores.follow();
+    }
+
+    /// As on another node: nothing is in memory, and the other server's mailboxes have other ids.
+    void restart() {
+        close();
+        spare.add("a" + spare.size());
+        connect();
+    }
+
+    /// Returns once each server lists what the other shares.
+    void publish() {
+        for (Server server : servers) {
+            var _ = stores.store(server.name).grantedTo("");
+            stores.publish(server.name);
+        }
+    }
+
+    /// The last of so many changes to public or shared folders is made, but its outcome is lost.
+    void failAfterChanges(int changes) {
+        untilFailure.set(changes);
+    }
 
     JmapFixture.User add(String name, int server) {
         Server home = servers.get(server);
@@ -74,43 +121,86 @@ final class TwoServers implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(server -> server.jmap.close());
+        stores.close();
+    }
+
+    @Override
+    public SortedSet<String> names() {
+        return Stream.concat(spare.stream(), Stream.of("vs0", "vs1")).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public Optional<String> serverOf(String user) {
+        return Optional.ofNullable(homes.get(user)).map(server -> server.name);
+    }
+
+    @Override
+    public Optional<MailStore> owned(String name) {
+        return Optional.of(FIXTURES.get(spare.contains(name) ? 2 : name.equals("vs1") ? 1 : 0)
+                .store());
+    }
+
+    @Override
+    public Optional<Link> owner(String server) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean grantsReachCluster() {
+        return true;
+    }
+
+    @Override
+    public List<String> administered(String user) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> teams(String server) {
+        return List.of();
+    }
+
+    @Override
+    public Object directoryVersion() {
+        return domain;
     }
 
     private final class Server implements JmapCluster {
+        final String name;
         final JmapFixture fixture;
         final Writing writing = new Writing(new Sending(List::of, Optional::empty), InstantSource.system());
         final Jmap jmap;
         volatile boolean down;
 
-        Server(JmapFixture fixture) {
-            this.fixture = fixture;
+        Server(int number) {
+            this.name = "vs" + number;
+            this.fixture = FIXTURES.get(number);
             this.jmap = new Jmap(fixture::quotaBytes, Optional::empty, writing, EmailIndexes.SHARED, this);
         }
 
         @Override
         public MailStore view(JmapCaller caller) {
-            return new ForwardingStore(caller.store()) {
+            return new ForwardingStore(new HomeServer(stores, name).view(caller.store(), caller.user())) {
                 @Override
-                public List<Mailbox> grantedTo(String user) {
-                    return servers.stream()
-                            .flatMap(each -> each.fixture.store().grantedTo(user).stream())
-                            .toList();
-                }
-
-                @Override
-                public Watches watches() {
-                    return new Watches(source()) {
-                        @Override
-                        public MailStore.Watch user(String user, Runnable changed) {
-                            return homes.getOrDefault(user, Server.this)
-                                    .fixture
-                                    .store()
-                                    .watches()
-                                    .user(user, changed);
-                        }
-                    };
+                public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                    R result = super.execute(command, action, deadline);
+                    if (untilFailure.decrementAndGet() == 0) {
+                        throw new StoreException(StoreException.Kind.UNKNOWN, "the node has died");
+                    }
+                    return result;
                 }
             };
+        }
+
+        @Override
+        public Optional<ClusterStores> others() {
+            return Optional.of(stores);
+        }
+
+        @Override
+        public byte[] sendToHolder(long mailboxId, byte[] message) throws IOException {
+            Server to = servers.get(stores.serverOf(mailboxId).equals("vs1") ? 1 : 0);
+            return to.jmap.serve(to.fixture.store(), message);
         }
 
         @Override

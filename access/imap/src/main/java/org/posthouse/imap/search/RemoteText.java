@@ -37,7 +37,7 @@ public final class RemoteText {
     private long searchedUpTo;
     private int messages = MESSAGES_FIRST;
 
-    RemoteText(ClusterStores stores, long mailboxId, Needle needle, Where where) {
+    public RemoteText(ClusterStores stores, long mailboxId, Needle needle, Where where) {
         this.stores = stores;
         this.mailboxId = mailboxId;
         this.needle = needle;
@@ -52,7 +52,7 @@ public final class RemoteText {
     }
 
     /// As [SoughtText#relevance].
-    int relevance(long uid) {
+    public int relevance(long uid) {
         if (uid > searchedUpTo) {
             ByteWriter request =
                     new ByteWriter().text(needle.text()).flag(needle.fuzzy()).text(where.name());

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.fulltext.Needle;
 import org.posthouse.fulltext.SoughtText;
+import org.posthouse.fulltext.Where;
 import org.posthouse.imap.fetch.Summarized;
+import org.posthouse.imap.search.RemoteText;
 import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.Ids;
@@ -31,6 +33,7 @@ import org.posthouse.jmap.mime.EmailJson;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.sharing.ClusterStores;
 import org.posthouse.wire.Computing;
 
 /// The filter, sort and `collapseThreads` of one `Email/query` or `Email/queryChanges` (RFC 8621 section 4.4). Made
@@ -203,9 +206,14 @@ public final class EmailSelection {
             }
             return false;
         };
+        Map<IndexedMailbox, Set<Long>> remote = new HashMap<>();
         return email -> {
             long bodyId = email.bodyId();
-            if (!sought.mayBeIn(bodyId)) {
+            boolean candidate = ClusterStores.isRemote(bodyId)
+                    ? email.any(row -> remote.computeIfAbsent(row.mailbox, mailbox -> remoteMatches(mailbox, needle))
+                            .contains(row.uid))
+                    : sought.mayBeIn(bodyId);
+            if (!candidate) {
                 return false;
             }
             Optional<Boolean> inBody = body ? sought.knownInBody(bodyId) : Optional.of(false);
@@ -215,6 +223,27 @@ public final class EmailSelection {
         };
     }
 
+    /// The UIDs of the messages that have a text anywhere, as another virtual server's index finds them.
+    private Set<Long> remoteMatches(IndexedMailbox mailbox, Needle needle) {
+        RemoteText text =
+                new RemoteText(call.accounts().cluster().others().orElseThrow(), mailbox.id(), needle, Where.TEXT);
+        Set<Long> uids = new HashSet<>();
+        for (IndexedEmail.Row row : mailbox.rows) {
+            requireTime();
+            if (text.relevance(row.uid) > 0) {
+                uids.add(row.uid);
+            }
+        }
+        return uids;
+    }
+
+    private void requireTime() {
+        if (System.nanoTime() - deadlineNanos > 0) {
+            throw StandardQuery.unsupportedFilter("this query takes more than " + JmapLimits.QUERY_TIME_MAX.toSeconds()
+                    + " s; narrow it, or try later");
+        }
+    }
+
     /// Reads in an email's summary or body, as long as there is time.
     ///
     /// @param lost for one whose body is lost
@@ -222,10 +251,7 @@ public final class EmailSelection {
         if (++readCount % 64 == 0) {
             Computing.giveWay();
         }
-        if (System.nanoTime() - deadlineNanos > 0) {
-            throw StandardQuery.unsupportedFilter("this query takes more than " + JmapLimits.QUERY_TIME_MAX.toSeconds()
-                    + " s; narrow it, or try later");
-        }
+        requireTime();
         if (summarizedBody != email.bodyId()) {
             summarizedBody = email.bodyId();
             summarized = Summarized.of(store, summarizedBody).getFirst();

@@ -20,6 +20,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.HomeServer;
 
 /// The cluster as the JMAP of one virtual server sees it.
 record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> image) implements JmapCluster {
@@ -45,7 +46,12 @@ record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> im
 
     @Override
     public MailStore view(JmapCaller caller) {
-        return stores.view(server, caller.store()).of(caller.user());
+        return new HomeServer(stores, server).view(caller.store(), caller.user());
+    }
+
+    @Override
+    public Optional<ClusterStores> others() {
+        return Optional.of(stores);
     }
 
     @Override

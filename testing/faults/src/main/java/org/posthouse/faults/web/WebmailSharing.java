@@ -45,8 +45,7 @@ record WebmailSharing(WebmailTab tab, WebmailErrands errands, RunningSample clus
         tab.inspect("team-reply");
         errands.send();
         String answer = errands.arrived("Re: " + QUESTION).getFirst();
-        tab.report()
-                .expect(answer.contains("From: Studio <" + TEAM + ">"), "a reply is from the team's address");
+        tab.report().expect(answer.contains("From: Studio <" + TEAM + ">"), "a reply is from the team's address");
         tab.sees("Sent by: " + USER);
     }
 
