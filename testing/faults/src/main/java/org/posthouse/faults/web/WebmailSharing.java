@@ -100,12 +100,12 @@ record WebmailSharing(WebmailTab tab, WebmailErrands errands, RunningSample clus
             imap.command("CREATE Tenders");
             imap.command("SETACL Tenders " + USER + " lr");
             open(NEIGHBOUR, "Tenders");
-            imap.append("Tenders", "", message("Harbour library"));
-            tab.openConversation("Harbour library");
+            imap.append("Tenders", "", message("Town hall roof"));
+            tab.openConversation("Town hall roof");
             tab.report().expect(!tab.has(".toolbar [data-command=remove]"), "a reader is not offered to delete");
             tab.inspect("colleague");
             imap.command("DELETEACL Tenders " + USER);
-            tab.awaitGone(":text('Harbour library'), .tree :text('Tenders')");
+            tab.awaitGone(":text('Town hall roof'), .tree :text('Tenders')");
         }
     }
 
