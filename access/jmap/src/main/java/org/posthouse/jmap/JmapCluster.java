@@ -42,7 +42,12 @@ public interface JmapCluster {
         throw new IOException("there is no other virtual server");
     }
 
-    /// The same for the virtual server that has a mailbox of the [#view].
+    /// Whether the virtual server that has a mailbox of the [#view] has web access.
+    default boolean holderAnswers(long mailboxId) {
+        return true;
+    }
+
+    /// As [#send], to the virtual server that has a mailbox of the [#view].
     default byte[] sendToHolder(long mailboxId, byte[] message) throws IOException {
         throw new IOException("there is no other virtual server");
     }

@@ -21,7 +21,7 @@ import org.posthouse.sharing.ClusterStores;
 record MailboxFacts(Rights rights, MailboxStatus status, List<Annotation> notes, List<Annotation> ownersNotes) {
     private static final Set<String> ENTRIES = Set.of(MailboxTree.SORT_ORDER, Annotation.FIRST_ID);
 
-    /// Of those that the user may see, by id in the store. Each other virtual server is asked once.
+    /// Of those that the user may see, by id in the store. Each other virtual server that has JMAP is asked once.
     static Map<Long, MailboxFacts> read(MailAccount account, List<Mailbox> listed) {
         Map<Long, MailboxFacts> all = new HashMap<>();
         Map<Long, Map<Long, Rights>> remote = new HashMap<>(); // by server
@@ -30,7 +30,8 @@ record MailboxFacts(Rights rights, MailboxStatus status, List<Annotation> notes,
             if (!rights.has(Rights.LOOKUP)) {
                 continue;
             }
-            if (ClusterStores.isRemote(mailbox.id())) {
+            if (ClusterStores.isRemote(mailbox.id())
+                    && account.accounts().cluster().holderAnswers(mailbox.id())) {
                 long server = mailbox.id() - ClusterStores.nativeId(mailbox.id());
                 remote.computeIfAbsent(server, _ -> new HashMap<>()).put(ClusterStores.nativeId(mailbox.id()), rights);
             } else {

@@ -71,6 +71,11 @@ public final class CountingStore extends ForwardingStore {
         }
 
         @Override
+        public boolean inFlux() {
+            return snapshot.inFlux();
+        }
+
+        @Override
         public byte[] header() {
             reads++;
             return snapshot.header();

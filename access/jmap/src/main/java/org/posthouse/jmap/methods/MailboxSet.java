@@ -125,8 +125,11 @@ public final class MailboxSet implements JmapMethod {
             Wanted wanted = wanted(call, account, given, Optional.empty());
             return new Action.Create(account.owner(), wanted.path, specialUse(wanted.role));
         });
+        // After a move, a repeat has the id from the earlier store.
         JmapMailbox made = account.mailboxes().stream()
-                .filter(each -> each.mailbox().id() == created.mailboxId())
+                .filter(each -> each.mailbox().uidValidity() == created.uidValidity())
+                .filter(each -> each.mailbox().id() == created.mailboxId()
+                        || each.name().equals(given.path("name").asText()))
                 .findFirst()
                 .orElseThrow(SetError::notFound);
         Arguments properties = new Arguments(given);

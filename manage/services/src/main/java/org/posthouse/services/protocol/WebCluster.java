@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.directory.Addresses;
@@ -56,25 +57,30 @@ record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> im
 
     @Override
     public Location locate(String user) {
-        ClusterImage now = image.get();
-        Optional<String> home = serverOf(now, user);
+        Optional<String> home = serverOf(user);
         if (home.equals(Optional.of(server))) {
             return Location.HERE;
         }
-        return home.map(name -> now.virtualServers().get(name))
-                        .filter(WebResource::of)
-                        .isPresent()
-                ? Location.ELSEWHERE
-                : Location.NOWHERE;
+        return home.filter(this::hasWeb).isPresent() ? Location.ELSEWHERE : Location.NOWHERE;
     }
 
-    private static Optional<String> serverOf(ClusterImage image, String user) {
-        return Optional.ofNullable(image.directory().users().get(user)).map(DirectoryImage.User::virtualServer);
+    @Override
+    public boolean holderAnswers(long mailboxId) {
+        return hasWeb(stores.serverOf(mailboxId));
+    }
+
+    private boolean hasWeb(String name) {
+        VirtualServer known = image.get().virtualServers().get(name);
+        return known != null && WebResource.of(known);
+    }
+
+    private Optional<String> serverOf(String user) {
+        return Optional.ofNullable(image.get().directory().users().get(user)).map(DirectoryImage.User::virtualServer);
     }
 
     @Override
     public byte[] send(String user, byte[] message) throws IOException {
-        return ask(serverOf(image.get(), user).orElseThrow(() -> new IOException(user + " was removed")), message);
+        return ask(serverOf(user).orElseThrow(() -> new IOException(user + " was removed")), message);
     }
 
     @Override
