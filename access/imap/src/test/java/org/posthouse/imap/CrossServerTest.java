@@ -88,6 +88,37 @@ class CrossServerTest {
         }
     }
 
+    @Test
+    void manyMessagesTakeFewCallsAndOwnMailboxesNone() throws IOException {
+        try (TalkingClient ann = servers.as("ann");
+                TalkingClient bob = servers.as("bob")) {
+            bob.answer("a SETACL INBOX ann@example.org lr");
+            bob.answer("a APPEND INBOX" + MESSAGE.repeat(1_000));
+            ann.answer("a EXAMINE " + BOBS);
+            for (String command : List.of(
+                    "FETCH 1:* (ENVELOPE EMAILID THREADID PREVIEW)",
+                    "FETCH 1:* BODY.PEEK[]",
+                    "SEARCH TEXT absent",
+                    "SEARCH HEADER X-Other absent",
+                    "SORT (SUBJECT) UTF-8 ALL",
+                    "COPY 1:* INBOX")) {
+                assertThat(calls(ann, command, 1)).as(command).isLessThan(100);
+            }
+            ann.answer("a SELECT INBOX");
+            for (String command : List.of("LIST \"\" *", "FETCH 1 BODY[]", "STATUS INBOX (UNSEEN)")) {
+                assertThat(calls(ann, command, 20)).as(command).isLessThan(10); // but for the catalog's polls
+            }
+        }
+    }
+
+    private int calls(TalkingClient client, String command, int times) throws IOException {
+        int before = servers.lookupsOfSecond.get();
+        for (int i = 0; i < times; i++) {
+            assertThat(client.answer("a " + command)).contains("a OK");
+        }
+        return (servers.lookupsOfSecond.get() - before) / 2;
+    }
+
     /// Either server's owner dies at each of its entries in turn, whatever has become of the entry.
     @ParameterizedTest
     @EnumSource

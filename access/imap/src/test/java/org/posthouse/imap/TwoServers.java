@@ -1,5 +1,6 @@
 package org.posthouse.imap;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
     final TestServer first = new TestServer(new HomeServer(stores, "vs1"));
     final TestServer second = new TestServer(new HomeServer(stores, "vs2"));
     final Set<String> down = ConcurrentHashMap.newKeySet();
+    final AtomicInteger lookupsOfSecond = new AtomicInteger(); // two for each call
     volatile List<String> teams = List.of();
     volatile boolean grantsReachCluster = true;
     volatile Predicate<String> onSecond = user -> user.matches(".*(bob|carol|other).*");
@@ -69,6 +71,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
 
     @Override
     public Optional<MailStore> owned(String server) {
+        lookupsOfSecond.addAndGet(server.equals("vs2") ? 1 : 0);
         return Optional.<MailStore>of((server.equals("vs1") ? first : second).store())
                 .filter(_ -> !down.contains(server));
     }
