@@ -1,6 +1,5 @@
 package org.posthouse.imap;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +14,16 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.ObjectNumbers;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
 import org.posthouse.sharing.ServerMap;
+import org.posthouse.testkit.Wait;
 
 /// Two virtual servers that share across their border. Users whose name has `bob`, `carol` or `other` in it are on vs2,
 /// all others on vs1. One port serves both, as a front end does.
@@ -44,7 +47,17 @@ final class TwoServers implements ServerMap, AutoCloseable {
         }
         ImapServer.serveOtherServers(stores, name -> Optional.of((name.equals("vs1") ? first : second).settings()));
         stores.follow();
+        Wait.until("both catalogs are known", () -> knowsTheOther("vs1") && knowsTheOther("vs2"));
         Thread.startVirtualThread(this::accept);
+    }
+
+    /// Until then, a mailbox that is not found might be anywhere.
+    private boolean knowsTheOther(String server) {
+        try {
+            return stores.view(server, owned(server).orElseThrow()).numbers().mailboxId(ObjectNumbers.of(1, 1)) == 0;
+        } catch (StoreException _) {
+            return false;
+        }
     }
 
     InetSocketAddress address() {

@@ -46,6 +46,7 @@ final class CatalogFeed {
     static final Duration POLL_MAX = Duration.ofSeconds(20);
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
+    private static final long WAIT_SLICE_NANOS = 100_000_000;
     private static final int REMOVED_MAX = 10_000;
 
     private final String server;
@@ -164,7 +165,8 @@ final class CatalogFeed {
             long wanted = lastChange;
             long left = Patience.BRIEF.toNanos();
             while (left > 0 && followers.values().stream().anyMatch(has -> has < wanted)) {
-                left = acknowledged.awaitNanos(left);
+                // In slices, so that a pause of this process does not count against the followers.
+                left -= WAIT_SLICE_NANOS - Math.max(0, acknowledged.awaitNanos(WAIT_SLICE_NANOS));
             }
             followers.values().removeIf(has -> has < wanted);
         } catch (InterruptedException _) {

@@ -63,17 +63,21 @@ public final class NodeServers implements ServerMap {
                 .filter(server -> crosses(image) && image.virtualServers().containsKey(server));
     }
 
+    /// A server that was taken offline keeps its owner, but serves nobody.
+    private Optional<VirtualServer> wanted(String server) {
+        return Optional.ofNullable(cluster.image().virtualServers().get(server)).filter(VirtualServer::wanted);
+    }
+
     @Override
     public Optional<MailStore> owned(String server) {
-        return cluster.agent()
-                .join()
-                .ownedStore(server)
+        return wanted(server)
+                .flatMap(_ -> cluster.agent().join().ownedStore(server))
                 .map(store -> new JunkMoves(store, () -> SpamLearning.enabled(cluster.image())));
     }
 
     @Override
     public Optional<Link> owner(String server) {
-        return Optional.ofNullable(cluster.image().virtualServers().get(server))
+        return wanted(server)
                 .flatMap(VirtualServer::opened)
                 .flatMap(opened -> cluster.agent().join().links().link("node:" + opened.node()));
     }
