@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -185,6 +184,7 @@ final class CatalogFeed {
         Object directory = servers.directoryVersion();
         boolean all = replaced.getAndSet(false);
         if (all || directory != directoryVersion) {
+            directoryVersion = null; // so that a failure is made up for
             readAll(all);
             directoryVersion = directory;
         }
@@ -207,16 +207,29 @@ final class CatalogFeed {
         Set<Long> ids = new HashSet<>(items.keySet());
         ids.addAll(store.metadata().granting());
         for (String owner : owners) {
-            unlessMoving(() -> store.mailboxes(owner)).orElse(List.of()).forEach(mailbox -> ids.add(mailbox.id()));
+            try {
+                store.mailboxes(owner).forEach(mailbox -> ids.add(mailbox.id()));
+            } catch (StoreException e) { // a new team's INBOX is listed once it can be made
+                if (!e.isMoving() && e.kind() != StoreException.Kind.FULL) {
+                    throw e;
+                }
+            }
         }
         ids.forEach(mailboxId -> read(mailboxId, touched));
     }
 
     private void read(long mailboxId, boolean touched) {
-        Optional<Optional<Mailbox>> found = unlessMoving(() -> store.mailbox(mailboxId));
-        boolean left = found.isEmpty();
-        Optional<CatalogEntry> entry =
-                found.flatMap(mailbox -> mailbox).filter(this::isShared).map(this::entry);
+        Optional<CatalogEntry> entry = Optional.empty();
+        boolean left = false;
+        try {
+            entry = store.mailbox(mailboxId).filter(this::isShared).map(this::entry);
+        } catch (StoreException e) {
+            if (!e.isMoving()) {
+                dirty.add(mailboxId);
+                throw e;
+            }
+            left = true;
+        }
         Item before = items.get(mailboxId);
         boolean changed = !entry.equals(before == null ? Optional.empty() : before.entry);
         if (!changed && (!touched || entry.isEmpty())) {
@@ -231,17 +244,6 @@ final class CatalogFeed {
         byVersion.put(version, item);
         lastChange = changed ? version : lastChange;
         removed += entry.isEmpty() ? 1 : 0;
-    }
-
-    private static <T> Optional<T> unlessMoving(Supplier<T> read) {
-        try {
-            return Optional.of(read.get());
-        } catch (StoreException e) {
-            if (!e.isMoving()) {
-                throw e;
-            }
-            return Optional.empty();
-        }
     }
 
     private boolean isShared(Mailbox mailbox) {

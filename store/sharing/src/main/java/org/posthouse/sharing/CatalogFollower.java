@@ -48,6 +48,10 @@ final class CatalogFollower {
             } catch (StoreException e) {
                 LOG.debug("Cannot follow what {} shares, will retry: {}", server.name(), e.getMessage());
                 LockSupport.parkNanos(RETRY_AFTER.toNanos());
+            } catch (RuntimeException e) {
+                LOG.error("Failed to follow what {} shares, will start over; please report this", server.name(), e);
+                feed = 0;
+                LockSupport.parkNanos(Patience.FAILOVER.toNanos());
             }
         }
     }

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.Metadata;
@@ -86,15 +85,6 @@ final class RemoteParts {
         public Optional<String> get(String table, String key) {
             return StoreCodec.optional(
                     store.call(StoreCall.MEMO, new ByteWriter().text(table).text(key)), ByteReader::text);
-        }
-
-        @Override
-        public SortedMap<String, String> read(String table, String prefix, String from, int max) {
-            SortedMap<String, String> found = new TreeMap<>(KEY_ORDER);
-            ByteWriter request =
-                    new ByteWriter().text(table).text(prefix).text(from).number(max);
-            found.putAll(texts(store.call(StoreCall.MEMOS, request)));
-            return found;
         }
     }
 

@@ -37,8 +37,6 @@ enum StoreCall {
     URL_KEY((store, in, out) ->
             StoreCodec.optional(out, store.users().urlKey(in.number(), in.text()), ByteWriter::blob)),
     MEMO((store, in, out) -> StoreCodec.optional(out, store.memos().get(in.text(), in.text()), ByteWriter::text)),
-    MEMOS((store, in, out) ->
-            StoreCodec.texts(out, store.memos().read(in.text(), in.text(), in.text(), in.smallNumber()))),
     BODY_HEADS(RemoteBodies::serveHeads),
     BODY_PART(RemoteBodies::servePart),
     BODIES_KEPT((store, in, out) ->
