@@ -139,7 +139,7 @@ final class Moves extends Campaign {
 
     private void prepare() throws IOException {
         for (String server : SERVERS) {
-            if (!cluster.command("resource", "list", server).contains("pop3")) {
+            if (!cluster.command("resource", "list").contains(server + "/pop3")) {
                 cluster.command("resource", "create", server + "/pop3", "--type=pop3", "--online");
             }
         }
