@@ -63,9 +63,11 @@ public final class MbsyncFollower implements Follower {
                 "in %d runs, mbsync fetched none of its first %d messages again",
                 runs,
                 first.size());
-        for (String folder : FOLDERS) {
-            desk.expectAgreement(
-                    new Maildir(mbsync.folder(desk, folder)).read(), desk.read(folder), "mbsync's " + folder);
-        }
+        desk.expectAgreement(new Maildir(mbsync.folder(desk, "INBOX")).read(), desk.read("INBOX"), "mbsync's INBOX");
+        // The archive has keywords, which mbsync does not copy.
+        desk.expectSame(
+                new Maildir(mbsync.folder(desk, MovedAccount.ARCHIVE)).files().keySet(),
+                desk.read(MovedAccount.ARCHIVE).keySet(),
+                "mbsync has each old message once");
     }
 }
