@@ -282,6 +282,22 @@ class SiteStoriesTest extends ModelStories {
     }
 
     @Test
+    void aFarCopyThatBecomesTheThirdSiteTakesTheVoteOfTheWitness() {
+        running("ab", true, 1);
+        addFar("x1");
+        int copy = server("vs1")
+                .replicas()
+                .of(cluster.image.nodes().get("x1"))
+                .orElseThrow()
+                .incarnation();
+        cluster.accepted(farCopy("far", false));
+        settle();
+
+        assertThat(server("vs1").replicas().votingNodes()).containsExactly("n1", "n2", "x1");
+        assertThat(server("vs1").replicas().of("x1", copy)).isPresent();
+    }
+
+    @Test
     void fillingAFarCopyGivesWayToAMove() {
         running("aaaa", false, 1);
         cluster.groups.get("vs1").copying = "x1";

@@ -161,6 +161,7 @@ public final class Coordinator {
         ReplicaPlanner.advance(draft);
         FailoverPlanner.plan(draft);
         OwnerPlanner.plan(draft);
+        FarCopyPlanner.release(draft);
         ReplicaPlanner.replenish(draft);
         SitePlanner.plan(draft);
         FarCopyPlanner.plan(draft);

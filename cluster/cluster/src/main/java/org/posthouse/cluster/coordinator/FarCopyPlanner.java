@@ -6,7 +6,9 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Event;
 
 /// Gives each node of a far copy a replica without a vote of every virtual server. Each gets all of them because a
@@ -23,7 +25,7 @@ final class FarCopyPlanner {
             boolean free = server.formed()
                     && server.shared().isEmpty()
                     && server.replicas().change().isEmpty();
-            if (free && !dropNeedless(draft, server)) {
+            if (free) {
                 fill(draft, server);
             }
         }
@@ -50,18 +52,52 @@ final class FarCopyPlanner {
                         && ReplicaPlanner.newcomer(draft.image(), server).isPresent());
     }
 
-    /// Removes a copy whose node leaves, or is an ordinary one now and got no vote from the [SitePlanner].
-    private static boolean dropNeedless(Draft draft, VirtualServer server) {
-        for (Replica copy : server.replicas().replicas()) {
-            Node node = draft.image().nodes().get(copy.node());
-            boolean needless = !node.farCopy() || !node.stays();
-            if (!copy.votes() && needless && Quorum.held(draft.image(), draft.facts, server.name())) {
-                String reason = "node " + node.name() + " keeps no far copy any more";
-                draft.add(new Event.ReplicasSwapped(server.name(), List.of(), List.of(copy), reason));
-                return true;
+    /// Ends the copies on nodes that leave, or are ordinary ones now.
+    static void release(Draft draft) {
+        for (String name : draft.virtualServers()) {
+            for (Replica copy : draft.virtualServer(name).replicas().replicas()) {
+                Node node = draft.image().nodes().get(copy.node());
+                VirtualServer server = draft.virtualServer(name);
+                if (!copy.votes()
+                        && (!node.farCopy() || !node.stays())
+                        && server.replicas().change().isEmpty()
+                        && Quorum.held(draft.image(), draft.facts, name)) {
+                    release(draft, server, node, copy);
+                }
             }
         }
-        return false;
+    }
+
+    /// A copy that can be used gets a vote, which saves filling it again over a slow line.
+    private static void release(Draft draft, VirtualServer server, Node node, Replica copy) {
+        ClusterImage image = draft.image();
+        String reason = "node " + node.name() + " keeps no far copy any more";
+        boolean lacksVoter = Witness.full(image, server.replicas()).size() < Quorum.replicas(image)
+                && server.replicas().voters().size() < Quorum.voters(image);
+        List<Replica> replaced =
+                lacksVoter ? List.of() : spare(draft, server, node).stream().toList();
+        boolean usable = node.takes()
+                && server.allows(node.name())
+                && node.disk().isEmpty()
+                && Quorum.whole(image, draft.facts, server.name(), copy);
+        List<Replica> voting = List.of(new Replica(node.name(), copy.incarnation(), Replica.Role.VOTER));
+        if (!usable || (!lacksVoter && replaced.isEmpty())) {
+            draft.add(new Event.ReplicasSwapped(server.name(), List.of(), List.of(copy), reason));
+        } else if (draft.facts.caughtUp(server.name(), copy)
+                && ReplicaPlanner.majorityAfter(draft, server.name(), server.replicas(), voting, replaced)) {
+            draft.add(new Event.ReplicasSwapped(server.name(), voting, replaced, reason));
+        }
+    }
+
+    /// A voter that is neither owner, heir nor a needed witness, and whose vote is no better placed than on this node.
+    private static Optional<Replica> spare(Draft draft, VirtualServer server, Node to) {
+        ClusterImage image = draft.image();
+        List<String> voters = server.replicas().votingNodes();
+        return server.replicas().voters().stream()
+                .filter(voter -> !server.permission().permits(voter.node())
+                        && SiteSpread.compareMove(image, voters, voter.node(), to.name()) <= 0)
+                .filter(voter -> !Witness.is(image, voter) || Quorum.replicas(image) == Quorum.REPLICAS)
+                .findFirst();
     }
 
     private static void fill(Draft draft, VirtualServer server) {

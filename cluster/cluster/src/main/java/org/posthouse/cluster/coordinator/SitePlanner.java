@@ -12,7 +12,6 @@ import org.posthouse.cluster.ReplicaChange;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
-import org.posthouse.cluster.change.Event;
 
 /// Spreads the voting replicas and the heir of each virtual server over sites. It never moves an owner, and acts only
 /// while all voters live. Each step is a strict improvement, so it comes to an end.
@@ -125,17 +124,18 @@ final class SitePlanner {
         }
     }
 
-    /// Nodes that could get a voting replica. One that still has a far copy of it needs no filling, and comes first.
+    /// Nodes that could get a replica.
     private static Stream<String> newcomers(Draft draft, VirtualServer server) {
         ClusterImage image = draft.image();
-        List<String> voters = server.replicas().votingNodes();
         return Placement.order(image, server)
                 .filter(name -> {
                     Node node = image.nodes().get(name);
-                    return node.up() && node.takes() && Disks.well(image, name) && !voters.contains(name);
+                    return node.up()
+                            && node.takes()
+                            && Disks.well(image, name)
+                            && !server.replicas().on(name);
                 })
-                .sorted(Comparator.comparing((String node) -> !server.replicas().on(node))
-                        .thenComparing(node -> !Room.on(image, node, server))
+                .sorted(Comparator.comparing((String node) -> !Room.on(image, node, server))
                         .thenComparing(bestHeirFirst(image, server)));
     }
 
@@ -162,14 +162,6 @@ final class SitePlanner {
     }
 
     private static void replace(Draft draft, VirtualServer server, Replica old, String to, String reason) {
-        Optional<Replica> copy = server.replicas().of(draft.image().nodes().get(to));
-        if (copy.isPresent()) {
-            if (draft.facts.caughtUp(server.name(), copy.get())) {
-                var voter = new Replica(to, copy.get().incarnation(), Replica.Role.VOTER);
-                draft.add(new Event.ReplicasSwapped(server.name(), List.of(voter), List.of(old), reason));
-            }
-        } else if (!server.replicas().on(to)) {
-            ReplicaPlanner.start(draft, server.name(), ReplicaPlanner.voter(draft, to), Optional.of(old), reason);
-        }
+        ReplicaPlanner.start(draft, server.name(), ReplicaPlanner.voter(draft, to), Optional.of(old), reason);
     }
 }
