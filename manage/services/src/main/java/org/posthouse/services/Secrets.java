@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Node;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.flow.Connector;
@@ -114,10 +115,20 @@ public final class Secrets implements LinkService {
 
     /// Brings keys, one on each line, to the disks of a majority.
     public void keep(String keys) throws IOException {
-        int members = cluster.image().nodes().size();
+        ClusterImage image = cluster.image();
+        // A far copy counts for no majority, and fetches the keys that it lacks.
+        List<String> far = image.nodes().values().stream()
+                .filter(Node::farCopy)
+                .map(node -> "node:" + node.name())
+                .toList();
+        List<Link> near = cluster.links().stream()
+                .filter(link -> !far.contains(link.peer()))
+                .toList();
+        int members = image.nodes().size() - far.size();
+
         for (String each : keys.lines().toList()) {
             keyring.add(each);
-            int holders = exchange("keep", each);
+            int holders = exchange(near, "keep", each);
             if (holders <= members / 2) {
                 throw new IOException("only " + holders + " of " + members + " nodes can keep a key now");
             }
@@ -136,15 +147,15 @@ public final class Secrets implements LinkService {
     }
 
     private int fetch() {
-        return exchange("keys", "");
+        return exchange(cluster.links(), "keys", "");
     }
 
-    /// Calls all other nodes, and keeps the keys that they answer with.
+    /// Calls other nodes, and keeps the keys that they answer with.
     ///
     /// @return how many nodes took part, this one among them
-    private int exchange(String what, String request) {
+    private int exchange(List<Link> links, String what, String request) {
         int nodes = 1;
-        for (Link node : cluster.links()) {
+        for (Link node : links) {
             try {
                 keyring.add(ask(node, Map.of("do", what), request, NODE_DEADLINE));
                 nodes++;
