@@ -98,6 +98,7 @@ import org.posthouse.services.store.ComplianceService;
 import org.posthouse.services.store.FolderService;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.services.store.NodeImports;
+import org.posthouse.services.store.NodeMoves;
 import org.posthouse.services.store.NodeServers;
 import org.posthouse.services.store.OldServers;
 import org.posthouse.services.store.RestoreGate;
@@ -308,6 +309,7 @@ public final class NodeProcess {
         services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started, stores));
         services.register(ScriptService.KIND, LinkServices::nodesAndFullOperators, new ScriptService(started));
         new ComplianceService(started, mail).start(services);
+        new NodeMoves(started).start(services);
     }
 
     private void serveHttp(

@@ -244,6 +244,7 @@ public final class FrontEnd implements AutoCloseable {
                 handedOver.get(),
                 login.route(),
                 routes,
+                login.home(),
                 new Retained(spools, "session-" + numbers.incrementAndGet()));
         relays.add(relay);
         try {

@@ -90,6 +90,9 @@ final class JmapExchange implements AutoCloseable {
         watch = new OwnerWait(client.routes(), virtualServer);
         Optional<Link> link = watch.owner();
         if (link.isEmpty()) {
+            if (pause.equals(LONGEST_PAUSE)) {
+                client.forgetHome(); // The user may have moved off a virtual server that is down or deleted.
+            }
             return false;
         }
         HttpNodeSide node = connect(link.get(), virtualServer);

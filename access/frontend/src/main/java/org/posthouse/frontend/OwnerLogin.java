@@ -37,6 +37,7 @@ final class OwnerLogin implements Login {
     private final Routes routes;
     private final Duration patience;
     private Route route;
+    private String user;
 
     /// @param patience how long a client waits for an owner
     OwnerLogin(Protocol protocol, Locator locator, Routes routes, Duration patience) {
@@ -49,6 +50,11 @@ final class OwnerLogin implements Login {
     /// Under which route the conversation was handed over.
     Route route() {
         return route;
+    }
+
+    /// Of the user who has logged in.
+    UserHome home() {
+        return new UserHome(locator, routes, user, route.virtualServer());
     }
 
     @Override
@@ -137,6 +143,7 @@ final class OwnerLogin implements Login {
             if (handedOver) {
                 stream.readTimeout(Duration.ZERO);
                 route = owner;
+                user = attempt.user();
             }
             if (outcome instanceof Unavailable) {
                 // Perhaps the user is of another virtual server by now.

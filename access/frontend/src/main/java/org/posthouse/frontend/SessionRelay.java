@@ -21,7 +21,6 @@ import org.posthouse.link.LinkStream;
 import org.posthouse.link.RemoteException;
 import org.posthouse.link.SessionToken;
 import org.posthouse.link.SessionUpdate;
-import org.posthouse.session.Owners;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionService;
@@ -66,6 +65,9 @@ final class SessionRelay {
     /// thousand sessions that ask the old one meanwhile take the time that the new one needs.
     private static final Duration SAME_OWNER_PAUSE = Duration.ofMillis(200);
 
+    /// Between two tries while the user's mail changes its virtual server.
+    private static final Duration MOVING_PAUSE = Duration.ofMillis(30);
+
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     /// Within this time those sessions go on whose clients do not wait for an answer.
@@ -81,7 +83,7 @@ final class SessionRelay {
     private static final Logger log = LoggerFactory.getLogger(SessionRelay.class);
 
     private final Protocol protocol;
-    private final String virtualServer;
+    private final UserHome home;
     private final Routes routes;
     private final Retained retained;
     private final AtomicReference<String> ending = new AtomicReference<>();
@@ -130,16 +132,22 @@ final class SessionRelay {
         }
     }
 
-    SessionRelay(Protocol protocol, SessionServer.Relay handedOver, Route route, Routes routes, Retained retained)
+    SessionRelay(
+            Protocol protocol,
+            SessionServer.Relay handedOver,
+            Route route,
+            Routes routes,
+            UserHome home,
+            Retained retained)
             throws IOException {
         this.client = handedOver.client();
         this.owner = handedOver.to().owner();
         this.protocol = protocol;
         this.route = route;
-        this.virtualServer = route.virtualServer();
         this.ticket = handedOver.to().ticket();
         this.token = handedOver.to().token();
         this.routes = routes;
+        this.home = home;
         this.retained = retained;
         retained.append(handedOver.early(), handedOver.early().length);
         link = routes.link(route).orElse(null);
@@ -151,8 +159,8 @@ final class SessionRelay {
     void run() throws IOException {
         client.silenceLimit(CLIENT_SILENCE);
         reader = Thread.currentThread();
-        Owners.Watch watch = routes.watch(virtualServer, this::leaveIfDeposed);
-        try (watch;
+        home.watch(this::leaveIfDeposed);
+        try (home;
                 retained) {
             // The owner may have changed between the log-in and the watch.
             leaveIfDeposed();
@@ -190,7 +198,7 @@ final class SessionRelay {
 
     private void leaveIfDeposed() {
         if (!routes.newest(route)) {
-            owner.reset("another node owns " + virtualServer + " now");
+            owner.reset("another node owns " + route.virtualServer() + " now");
         }
     }
 
@@ -456,14 +464,17 @@ final class SessionRelay {
         try {
             while (mayWait()) {
                 long seen = routes.changes();
-                if (routes.newest(tried)) { // what was tried before was in vain
-                    routes.await(seen, pause);
+                boolean moving = String.valueOf(why.getMessage()).endsWith(SessionService.MOVING);
+                boolean moved =
+                        (moving || System.nanoTime() - lostSince > LONGEST_PAUSE.toNanos()) && home.follow(moving);
+                if (!moved && routes.newest(tried)) { // what was tried before was in vain
+                    routes.await(seen, moving ? MOVING_PAUSE : pause);
                 }
-                Optional<Route> newest = routes.route(virtualServer);
+                Optional<Route> newest = routes.route(home.virtualServer());
                 boolean another = newest.isPresent() && !newest.get().equals(tried);
                 pause = another ? FIRST_PAUSE : shorter(pause.multipliedBy(2), LONGEST_PAUSE);
                 tried = newest.orElse(tried);
-                if (another) {
+                if (another && !moved) {
                     letOthersGoFirst();
                 }
                 Optional<Link> link = newest.flatMap(routes::link);
@@ -542,7 +553,7 @@ final class SessionRelay {
             SessionToken from = place();
             byte[] encoded = from.encode();
             LinkStream stream = by.open(SessionService.opening(
-                    protocol, virtualServer, client.remote(), client.secure(), ticket, suspicion.deadly(encoded)));
+                    protocol, to.virtualServer(), client.remote(), client.secure(), ticket, suspicion.deadly(encoded)));
             sending.lock();
             try {
                 ClientInput.write(stream.output(), ClientInput.Kind.RESUME, encoded, 0, encoded.length);

@@ -104,6 +104,11 @@ public interface Login {
         throw new IOException("no salt available for " + user);
     }
 
+    /// Whether a user's mail is on another virtual server by now. Returns at once.
+    default boolean hasMoved(String user) {
+        return false;
+    }
+
     /// Whether sessions of a user that began in this generation have to end. Returns at once.
     default boolean signedOut(String user, long generation) {
         return false;

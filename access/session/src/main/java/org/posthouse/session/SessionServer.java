@@ -30,6 +30,7 @@ public abstract class SessionServer {
     private static final String NO_TICKET = "The session's ticket is not valid, log in again";
 
     private static final String SIGNED_OUT = "You were signed out, log in again";
+    private static final Duration MOVED_WITHIN = Duration.ofSeconds(10);
     private static final Duration SIGNED_OUT_WITHIN = Duration.ofSeconds(1);
 
     private final Protocol protocol;
@@ -292,8 +293,8 @@ public abstract class SessionServer {
         return all;
     }
 
-    /// Ends the sessions of users who were signed out, and renews the tickets of the others. To be called about once a
-    /// second, by one thread; waits for nothing.
+    /// Ends the sessions of users who were signed out or have moved, and renews the tickets of the others. To be called
+    /// about once a second, by one thread; waits for nothing.
     public void review() {
         proxied.keySet().forEach(ProxiedSession::review);
         Instant now = clock.instant();
@@ -302,6 +303,8 @@ public abstract class SessionServer {
             if (session.loggedIn() && session.login().signedOut(session.user(), session.generation())) {
                 // A front end presents the ticket then, and is told why that is refused.
                 dismissSoon(conversation, SIGNED_OUT_WITHIN, false, SIGNED_OUT);
+            } else if (session.loggedIn() && session.login().hasMoved(session.user())) {
+                dismissSoon(conversation, MOVED_WITHIN, true, SessionService.MOVING);
             } else if (session.relayed() != null) {
                 session.relayed().renew(session.login().tickets(), now);
             }

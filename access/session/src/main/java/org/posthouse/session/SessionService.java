@@ -18,6 +18,7 @@ import org.posthouse.link.SessionToken;
 import org.posthouse.link.SessionUpdate;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
+import org.posthouse.mailstore.StoreException;
 
 /// The owner's side of clients that come through a front end, and what the front end says to it. A stream
 /// carries one client: towards the owner what the client says, in pieces ([ClientInput]), and back what it is told, in
@@ -27,6 +28,9 @@ import org.posthouse.login.Secret;
 public final class SessionService implements LinkService {
     /// Begins the line before the answer that carries a signature.
     public static final String SIGNATURE = "+ ";
+
+    /// Why an owner does not go on with a session whose user's mail is moving, or has moved: look for it again.
+    public static final String MOVING = StoreException.moving().getMessage();
 
     private static final String TICKET = "ticket";
 

@@ -3,6 +3,7 @@ package org.posthouse.agent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
@@ -50,10 +51,16 @@ final class LocalStore implements MailStore {
     @Override
     public MailStore of(String user) {
         String stored = names.stored(user);
+        AtomicLong checkedAt = new AtomicLong(-1);
         return new LocalStore(virtualServer, names, replica, () -> {
             if (!names.admits(user, stored)) {
                 throw new StoreException(StoreException.Kind.NOT_OPEN, user + " was removed or disabled");
             }
+            long version = store().metadata().accessVersion(); // rises with each freeze
+            if (version != checkedAt.get() && store().numbers().hasLeft(stored)) {
+                throw StoreException.moving();
+            }
+            checkedAt.lazySet(version);
         });
     }
 

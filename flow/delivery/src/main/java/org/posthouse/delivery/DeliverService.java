@@ -184,9 +184,12 @@ public final class DeliverService implements LinkService {
                 head.stamp().seconds())) {
             copy(in, head.length(), delivery);
             LOG.debug("{} sent {} of {} bytes", from.peer(), head.deliveryId(), head.length());
+            head = head.withTrailer(stream.opening(), data);
+            if (!head.attributes().has(HandOver.ACCEPTED)) { // Another queue looks its recipients up again by itself.
+                head = MovedRecipients.queued(store, head);
+            }
             Action.Likeness likeness =
                     likeness(head, stream.opening(), served.get().clientRepeats());
-            head = head.withTrailer(stream.opening(), data);
             if (!served.get().onward()) {
                 head = head.unconfirmed();
                 if (!head.onward().isEmpty()) {

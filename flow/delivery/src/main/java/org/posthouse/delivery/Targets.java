@@ -86,7 +86,7 @@ public final class Targets {
             PublicFolders folders = new PublicFolders(store);
             Optional<PublicFolder> folder = folders.byAddress(address.get());
             if (folder.isEmpty()) {
-                return Optional.of(Answer.UNKNOWN_USER);
+                return MovedRecipients.hasLeft(store, user) ? Optional.empty() : Optional.of(Answer.UNKNOWN_USER);
             }
             room = folders.fits(folder.get(), declaredSize);
         } else {

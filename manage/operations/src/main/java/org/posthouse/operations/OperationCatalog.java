@@ -43,6 +43,7 @@ import org.posthouse.operations.people.AliasOperations;
 import org.posthouse.operations.people.AppPasswordOperations;
 import org.posthouse.operations.people.ForwardOperations;
 import org.posthouse.operations.people.ImportOperations;
+import org.posthouse.operations.people.MailMoveOperations;
 import org.posthouse.operations.people.MailingListOperations;
 import org.posthouse.operations.people.SendAsOperations;
 import org.posthouse.operations.people.TeamMailboxOperations;
@@ -52,6 +53,7 @@ import org.posthouse.operations.people.UserMoveOperations;
 import org.posthouse.operations.people.UserOperations;
 import org.posthouse.operations.settings.SettingsOperations;
 import org.posthouse.operations.store.BackupOperations;
+import org.posthouse.operations.store.FolderMoveOperations;
 import org.posthouse.operations.store.FolderOperations;
 import org.posthouse.operations.store.HoldOperations;
 import org.posthouse.operations.store.IncidentOperations;
@@ -88,6 +90,7 @@ public final class OperationCatalog {
             AppPasswordOperations.class,
             ForwardOperations.class,
             ImportOperations.class,
+            MailMoveOperations.class,
             MailingListOperations.class,
             SendAsOperations.class,
             TeamMailboxOperations.class,
@@ -114,6 +117,7 @@ public final class OperationCatalog {
             // Stored mail
             BackupOperations.class,
             FolderOperations.class,
+            FolderMoveOperations.class,
             HoldOperations.class,
             IncidentOperations.class,
             MailOperations.class,

@@ -41,4 +41,9 @@ public class UserData {
         byte[] key = Keys.urlKey(mailboxId, source.stored(user));
         return Optional.ofNullable(source.read(index -> index.get(key)));
     }
+
+    /// Whether a public folder has ever moved from or to this store.
+    public boolean publicFoldersMoved() {
+        return source.read(index -> index.any(Keys.named(Keys.MOVE, Mailbox.PUBLIC, "")));
+    }
 }

@@ -115,6 +115,7 @@ final class ModelTest {
                     Action.Undelete _,
                     Action.Purge _,
                     Action.SetHold _,
+                    Action.MoveMail _,
                     Action.DropUser _,
                     Action.Restore _,
                     Action.HandOver _ -> "";

@@ -26,6 +26,9 @@ public record MailMove(
         boolean forced,
         long bytesPerSecond,
         Progress progress) {
+    /// Begins the problem of a move whose comparison has failed.
+    public static final String DIFFERS = "the copy differs, so the source is kept: ";
+
     public enum Phase {
         WAITING,
         COPYING,
@@ -80,6 +83,11 @@ public record MailMove(
 
     public String key() {
         return key(owner, folder);
+    }
+
+    /// Whether the comparison has failed, so that an operator has to decide.
+    public boolean differs() {
+        return phase == Phase.CHECKING && !forced && progress.problem.startsWith(DIFFERS);
     }
 
     public boolean isUser() {

@@ -17,6 +17,7 @@ import org.posthouse.quarantine.learning.JunkMoves;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.services.scanning.SpamLearning;
 import org.posthouse.session.Login;
+import org.posthouse.session.SessionService;
 import org.posthouse.session.TicketRule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +76,7 @@ public record MailboxLogin(
 
     private Outcome serve(User user, String signature) {
         if (!user.virtualServer().equals(context.virtualServer())) {
-            return new Unavailable("This mailbox is on " + user.virtualServer() + ", not here");
+            return new Unavailable(SessionService.MOVING);
         }
         try {
             context.store().enter();
@@ -96,6 +97,12 @@ public record MailboxLogin(
     public boolean signedOut(String user, long generation) {
         User known = image.get().directory().users().get(user);
         return known == null || !known.enabled() || known.generation() > generation || !worksHere(known);
+    }
+
+    @Override
+    public boolean hasMoved(String user) {
+        User known = image.get().directory().users().get(user);
+        return known != null && !known.virtualServer().equals(context.virtualServer());
     }
 
     @Override

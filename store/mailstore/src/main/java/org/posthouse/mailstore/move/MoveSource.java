@@ -25,6 +25,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.Reads;
 import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.apply.SessionRecords;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
@@ -59,13 +60,13 @@ public final class MoveSource implements AutoCloseable {
 
     private boolean begun;
 
-    /// Follows an attempt, on any of its threads, and ends it by throwing.
+    /// Follows an attempt, on any of its threads.
     public interface Pace {
-        /// May wait, to keep to a limit.
+        /// May wait, to keep to a limit, or end the attempt by throwing.
         void sending(long bytes) throws IOException;
 
         /// The first pass has got past messages of this size.
-        void passed(long bytes) throws IOException;
+        void passed(long bytes);
     }
 
     /// What one round has read, as of one log entry.
@@ -105,6 +106,11 @@ public final class MoveSource implements AutoCloseable {
     /// @throws StoreException `REFUSED` if the target will not take the mail
     public void copy() throws IOException {
         if (!begun) {
+            if (!scope.isUser()
+                    && store.source().readView(view -> PortableRows.mailboxIds(view, scope)
+                            .isEmpty())) {
+                throw new StoreException(StoreException.Kind.REFUSED, "there is no such folder");
+            }
             target.execute(Signal.EXPECT);
             target.members().forEach(number -> sent.put(number, new byte[0]));
             boolean _ = round(true);

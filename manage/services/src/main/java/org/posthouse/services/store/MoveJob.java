@@ -1,0 +1,321 @@
+package org.posthouse.services.store;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.cluster.change.MailMoveCommand;
+import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.directory.DirectoryImage.Alias;
+import org.posthouse.cluster.moves.MailMove;
+import org.posthouse.cluster.moves.MailMove.Progress;
+import org.posthouse.cluster.moves.MailMoves;
+import org.posthouse.cluster.moves.MoveDecisions;
+import org.posthouse.cluster.moves.MoveSteps;
+import org.posthouse.cluster.moves.MoveSteps.Step;
+import org.posthouse.jobs.BackgroundJob;
+import org.posthouse.mailstore.Annotation;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.MoveScope;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.move.MoveEnding;
+import org.posthouse.mailstore.move.MoveSource;
+import org.posthouse.mailstore.move.MoveTarget;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out one move's [MoveSteps] for as long as this node owns its source, or activates it in its target.
+final class MoveJob implements BackgroundJob, MoveSource.Pace {
+    private static final Logger LOG = LoggerFactory.getLogger(MoveJob.class);
+    private static final Duration SUBMIT_WITHIN = Duration.ofSeconds(5);
+    private static final Duration REPORT_EVERY = Duration.ofSeconds(2);
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration AFTER_DIFFERENCE = Duration.ofMinutes(10);
+
+    private final NodeAgent agent;
+    private final String server;
+    private final MailStore store;
+    private final MoveTarget.Transport transport;
+    private final Set<Step> done = new HashSet<>();
+    private final AtomicLong passed = new AtomicLong();
+    private final AtomicLong reportedAt = new AtomicLong(System.nanoTime());
+    private final AtomicLong sendAt = new AtomicLong(); // the earliest that the limit allows
+    private final long startedAt = System.nanoTime();
+    private volatile MailMove move;
+    private volatile Progress progress;
+    private volatile MoveSource source;
+    private volatile long frozenAt; // 0 unless this attempt has frozen the mail
+    private final long earlierMillis;
+    private long claimed;
+    private Duration pause = Duration.ZERO;
+
+    /// @param server the source or the target, whose store it is
+    MoveJob(NodeAgent agent, String server, MailStore store, MailMove move, MoveTarget.Transport transport) {
+        this.agent = agent;
+        this.server = server;
+        this.store = store;
+        this.transport = transport;
+        this.move = move;
+        this.progress = move.progress();
+        this.earlierMillis = progress.copyMillis();
+    }
+
+    @Override
+    public Duration run() {
+        MailMove first = move;
+        try {
+            // An image that was behind may have shown an earlier move of the same mail.
+            while (agent.ownedStore(server).isPresent()
+                    && move.from().equals(first.from())
+                    && move.to().equals(first.to())) {
+                Optional<Step> step =
+                        isSource() ? MoveSteps.atSource(move, claimed, done) : MoveSteps.atTarget(move, done);
+                if (step.isEmpty()) {
+                    break;
+                }
+                try {
+                    take(step.get());
+                } catch (IOException | StoreException e) {
+                    failed(step.get(), e);
+                }
+            }
+            return SHORT_PAUSE;
+        } finally {
+            endAttempt();
+        }
+    }
+
+    @Override
+    public Duration retryPause() {
+        return Duration.ofSeconds(1);
+    }
+
+    private boolean isSource() {
+        return server.equals(move.from());
+    }
+
+    private void take(Step step) throws IOException {
+        MoveTarget target = new MoveTarget(transport, new MoveScope(move.owner(), move.folder()), move.attempt());
+        MoveEnding ending = new MoveEnding(store, target);
+        done.add(step);
+        switch (step) {
+            case CLAIM -> claimed = advance(step, List.of()) ? move.attempt() : 0;
+            case THAW -> ending.thaw();
+            case COPY -> copy(target);
+            case PREPARE -> prepare();
+            case FREEZE -> {
+                frozenAt = System.nanoTime();
+                source.freeze();
+            }
+            case FLUSH -> source.flush();
+            case SWITCH -> {
+                boolean _ = advance(step, folderAliases(ending));
+            }
+            case ACTIVATE -> activate(ending);
+            case CHECK -> check(ending);
+            case DROP -> ending.drop();
+            case DISCARD -> ending.discard();
+            case THAWED, ACTIVATED, END, REPORT, ABANDON -> {
+                boolean _ = advance(step, List.of());
+            }
+        }
+    }
+
+    private void copy(MoveTarget target) throws IOException {
+        if (source == null) {
+            source = new MoveSource(store, target, move.name(), this);
+            passed.set(0);
+            progress = new Progress(0, source.bytes(), copyMillis(), 0, progress.problem());
+        }
+        source.copy();
+        progress = new Progress(progress.bytesTotal(), progress.bytesTotal(), copyMillis(), 0, "");
+    }
+
+    private long copyMillis() {
+        return earlierMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
+    }
+
+    private void prepare() throws IOException {
+        if (!advance(Step.PREPARE, List.of()) && source != null) {
+            progress = progress.withProblem("waiting for a backup or restore");
+            reportIfDue();
+            done.remove(Step.COPY);
+            await(Duration.ofMillis(500));
+        }
+    }
+
+    /// The addresses of frozen public folders, leading to the target.
+    private List<Alias> folderAliases(MoveEnding ending) {
+        return ending.frozen().stream()
+                .filter(folder -> folder.moving && folder.isPublic())
+                .flatMap(folder -> store.metadata().annotations(folder.id, Mailbox.PUBLIC).stream())
+                .map(Annotation::entry)
+                .filter(entry -> entry.startsWith(PublicMetadata.ADDRESS))
+                .map(entry ->
+                        new Alias(entry.substring(PublicMetadata.ADDRESS.length()), List.of(Alias.FOLDER + move.to())))
+                .toList();
+    }
+
+    private void activate(MoveEnding ending) throws IOException {
+        ending.activate();
+        long paused = frozenAt == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - frozenAt);
+        progress = new Progress(progress.bytes(), progress.bytesTotal(), progress.copyMillis(), paused, "");
+        endAttempt();
+    }
+
+    private void check(MoveEnding ending) throws IOException {
+        ending.settle();
+        String difference = move.forced() ? "" : ending.compare();
+        progress = progress.withProblem("");
+        if (!difference.isEmpty()) {
+            pause = AFTER_DIFFERENCE;
+            throw new IOException(MailMove.DIFFERS + difference);
+        }
+    }
+
+    /// @return whether the cluster has accepted it; [#move] is up to date either way
+    private boolean advance(Step step, List<Alias> aliases) throws IOException {
+        Reply reply = submit(step, aliases);
+        String now = reply.values().get(MoveDecisions.MOVE);
+        if (now == null) {
+            throw new IllegalStateException("the move of " + move.name() + " is no longer recorded");
+        }
+        MailMove next = MailMove.decode(now);
+        if (next.attempt() != move.attempt()) {
+            done.clear();
+            endAttempt();
+        }
+        if (next.phase() != move.phase() && isSource()) {
+            LOG.info(
+                    "Move of {} to {}: {}.",
+                    move.name(),
+                    move.to(),
+                    next.phase().text());
+        }
+        move = next;
+        return reply.accepted();
+    }
+
+    private Reply submit(Step step, List<Alias> aliases) throws IOException {
+        Optional<Progress> told =
+                Optional.of(progress).filter(_ -> isSource() && move.phase() != MailMove.Phase.CANCELLING);
+        return agent.submit(
+                new MailMoveCommand.AdvanceMove(move.key(), move.attempt(), step, told, aliases), SUBMIT_WITHIN);
+    }
+
+    private void endAttempt() {
+        if (source != null) {
+            source.close();
+        }
+        source = null;
+        frozenAt = 0;
+    }
+
+    private void failed(Step step, Exception failure) {
+        boolean refused =
+                step == Step.COPY && failure instanceof StoreException e && e.kind() == StoreException.Kind.REFUSED;
+        String problem = String.valueOf(failure.getMessage());
+        LOG.warn(
+                "Move of {} to {} failed at {}{}: {}",
+                move.name(),
+                move.to(),
+                step,
+                refused ? "" : ", will retry",
+                problem);
+        done.remove(step);
+        if (move.phase().beforeSwitch()) {
+            claimed = 0;
+            endAttempt();
+        }
+        progress = progress.withProblem(problem);
+        try {
+            boolean _ = advance(refused ? Step.ABANDON : Step.REPORT, List.of());
+        } catch (IOException e) {
+            LOG.debug("Cannot report on the move of {}: {}", move.name(), e.getMessage());
+        }
+        if (move.cuttingOver()) { // Clients are waiting.
+            await(SHORT_PAUSE.dividedBy(2));
+        } else if (!refused) {
+            await(pause.plus(SHORT_PAUSE));
+            pause = Collections.min(List.of(pause.plus(SHORT_PAUSE).multipliedBy(2), LONGEST_PAUSE));
+        }
+    }
+
+    /// The move as this node's image has it, unless that is behind.
+    private MailMove latest() {
+        return MailMoves.find(agent.image(), move.key())
+                .filter(found -> found.attempt() >= move.attempt())
+                .orElse(move);
+    }
+
+    /// Returns early if an operator steps in.
+    private void await(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        while (end - System.nanoTime() > 0
+                && latest().attempt() == move.attempt()
+                && agent.ownedStore(server).isPresent()) {
+            if (latest().forced() && !move.forced()) {
+                move = latest();
+                return;
+            }
+            LockSupport.parkNanos(Math.min(end - System.nanoTime(), SHORT_PAUSE.toNanos()));
+            reportIfDue();
+        }
+    }
+
+    @Override
+    public void sending(long bytes) throws IOException {
+        if (frozenAt != 0) {
+            return;
+        }
+        long limit = latest().bytesPerSecond();
+        if (limit > 0) {
+            long now = System.nanoTime();
+            long cost = TimeUnit.SECONDS.toNanos(bytes) / limit;
+            long due = sendAt.updateAndGet(at -> (at - now > 0 && at != 0 ? at : now) + cost);
+            while (due - System.nanoTime() > 0
+                    && latest().bytesPerSecond() == limit
+                    && latest().attempt() == move.attempt()) {
+                await(Duration.ofNanos(Math.min(due - System.nanoTime(), SHORT_PAUSE.toNanos())));
+                var _ = store.enter();
+            }
+        }
+        if (latest().attempt() != move.attempt()) {
+            throw new IOException("the move was cancelled or taken over");
+        }
+        reportIfDue();
+    }
+
+    @Override
+    public void passed(long bytes) {
+        passed.addAndGet(bytes);
+    }
+
+    private void reportIfDue() {
+        long last = reportedAt.get();
+        if (source == null
+                || frozenAt != 0
+                || System.nanoTime() - last < REPORT_EVERY.toNanos()
+                || !reportedAt.compareAndSet(last, System.nanoTime())) {
+            return;
+        }
+        Progress was = progress;
+        long bytes = Math.clamp(passed.get(), was.bytes(), was.bytesTotal());
+        progress = new Progress(bytes, was.bytesTotal(), copyMillis(), 0, bytes > was.bytes() ? "" : was.problem());
+        try {
+            var _ = submit(Step.REPORT, List.of());
+        } catch (IOException e) {
+            LOG.debug("Cannot report on the move of {}: {}", move.name(), e.getMessage());
+        }
+    }
+}
