@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -56,7 +55,7 @@ public final class MoveDecisions {
     }
 
     public static Decision moveFolder(ClusterImage image, MailMoveCommand.MoveFolder command) {
-        if (!Set.of("public", "shared").contains(command.owner())
+        if (!List.of("public", "shared").contains(command.owner())
                 || !command.folder().matches("[^/\\p{Cntrl}]+")) {
             return Coordinator.refused("only a top-level folder can move; those below it go along");
         }

@@ -21,11 +21,8 @@ import org.posthouse.cluster.moves.MoveDecisions;
 import org.posthouse.cluster.moves.MoveSteps;
 import org.posthouse.cluster.moves.MoveSteps.Step;
 import org.posthouse.jobs.BackgroundJob;
-import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MoveScope;
-import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.move.MoveEnding;
 import org.posthouse.mailstore.move.MoveSource;
@@ -133,6 +130,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
 
     private void copy(MoveTarget target) throws IOException {
         if (source == null) {
+            await(pause); // A cut-over that keeps failing must not freeze the mail again at once.
             source = new MoveSource(store, target, move.name(), this);
             passed.set(0);
             progress = new Progress(0, source.bytes(), copyMillis(), 0, progress.problem());
@@ -156,13 +154,8 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
 
     /// The addresses of frozen public folders, leading to the target.
     private List<Alias> folderAliases(MoveEnding ending) {
-        return ending.frozen().stream()
-                .filter(folder -> folder.moving && folder.isPublic())
-                .flatMap(folder -> store.metadata().annotations(folder.id, Mailbox.PUBLIC).stream())
-                .map(Annotation::entry)
-                .filter(entry -> entry.startsWith(PublicMetadata.ADDRESS))
-                .map(entry ->
-                        new Alias(entry.substring(PublicMetadata.ADDRESS.length()), List.of(Alias.FOLDER + move.to())))
+        return ending.folderAddresses().stream()
+                .map(address -> new Alias(address, List.of(Alias.FOLDER + move.to())))
                 .toList();
     }
 
@@ -246,9 +239,9 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         if (move.cuttingOver()) { // Clients are waiting.
             await(SHORT_PAUSE.dividedBy(2));
         } else if (!refused) {
-            await(pause.plus(SHORT_PAUSE));
-            pause = Collections.min(List.of(pause.plus(SHORT_PAUSE).multipliedBy(2), LONGEST_PAUSE));
+            await(move.phase().beforeSwitch() ? SHORT_PAUSE : pause.plus(SHORT_PAUSE));
         }
+        pause = Collections.min(List.of(pause.plus(SHORT_PAUSE).multipliedBy(2), LONGEST_PAUSE));
     }
 
     /// The move as this node's image has it, unless that is behind.

@@ -12,6 +12,8 @@ import org.posthouse.mailstore.Deletion;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MoveScope;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.apply.AccessActions;
 import org.posthouse.mailstore.apply.RetryDetection;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
@@ -77,6 +79,22 @@ public record MoveEnding(MailStore store, MoveTarget target) {
                                 .flatMap(id -> PortableRows.mailbox(view, id).stream())
                                 .toList()
                         : List.of());
+    }
+
+    /// The mail addresses of the public folders that are frozen here.
+    public List<String> folderAddresses() {
+        List<String> found = new ArrayList<>();
+        for (MailboxRow folder : frozen()) {
+            byte[] prefix = Keys.annotation(folder.id, "", PublicMetadata.ADDRESS);
+            if (folder.moving && folder.isPublic()) {
+                found.addAll(store.source().readView(view -> {
+                    List<String> addresses = new ArrayList<>();
+                    view.scan(prefix, prefix, (key, _) -> addresses.add(AccessActions.entryOf(key, prefix)));
+                    return addresses;
+                }));
+            }
+        }
+        return found;
     }
 
     /// Hands over what the cut-over has left behind: deletions, and notes of deliveries whose answer nobody heard.

@@ -31,6 +31,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.ObjectNumbers;
+import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreFixture;
 import org.posthouse.mailstore.Workload;
@@ -429,7 +430,10 @@ class MoveTest {
                 new Action.StoreFlags(
                         old, UidSet.of(1), Action.Change.ADD, Flags.ofNames(List.of("\\Seen")), OptionalLong.empty())));
         long markedAt = one.store.metadata().marks(old, ANN).highestModSeq();
+        one.run(new Action.Annotate(
+                old, Mailbox.PUBLIC, List.of(new Annotation(PublicMetadata.ADDRESS + "old@example.org", "yes"))));
         MoveEnding ending = freeze(one, two, new MoveScope(Mailbox.PUBLIC, "Leads"));
+        assertThat(ending.folderAddresses()).containsExactly("old@example.org");
         assertMoving(() -> one.run(new Action.Create(Mailbox.PUBLIC, "Leads/New", "")));
         assertMoving(() -> two.run(new Action.Rename(Mailbox.PUBLIC, "Other", "Leads")));
         finish(ending);
