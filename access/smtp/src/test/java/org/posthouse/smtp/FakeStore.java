@@ -19,6 +19,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MailboxStatus;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.Usage;
@@ -202,6 +203,21 @@ final class FakeStore implements MailStore {
             @Override
             public Usage usage(String user) {
                 return new Usage(1, used);
+            }
+
+            @Override
+            public boolean publicFoldersMoved() {
+                return false;
+            }
+        };
+    }
+
+    @Override
+    public ObjectNumbers numbers() {
+        return new ObjectNumbers(source()) {
+            @Override
+            public boolean hasLeft(String user) {
+                return false;
             }
         };
     }
