@@ -8,7 +8,6 @@ import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.DelegationDecisions;
 import org.posthouse.cluster.coordinator.DomainAliasDecisions;
 import org.posthouse.cluster.coordinator.UserNameDecisions;
-import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.SendRight;
