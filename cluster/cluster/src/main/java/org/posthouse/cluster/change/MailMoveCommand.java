@@ -7,7 +7,6 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MoveDecisions;
 import org.posthouse.cluster.moves.MoveSteps;
-import org.posthouse.scan.Origin;
 
 /// Starts, steers and records moves of mail between virtual servers ([MailMove]).
 public sealed interface MailMoveCommand extends Command.Family {

@@ -24,8 +24,8 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
-import org.posthouse.operations.client.MoveWatch;
-import org.posthouse.operations.client.MoveWatch.MoveList;
+import org.posthouse.operations.client.MoveProgress;
+import org.posthouse.operations.client.MoveProgress.MoveList;
 import org.posthouse.services.text.ByteSize;
 
 @Topic(name = "user")
@@ -70,11 +70,11 @@ public final class MailMoveOperations {
                 call.hint(call.submit(cancel ? new MailMoveCommand.CancelMove(key) : new MailMoveCommand.ForceMove(key))
                         .message());
             }
-            return MoveWatch.of(call.image(), keys);
+            return MoveProgress.of(call.image(), keys);
         }
 
         public MoveList follow(Invocation call, List<String> keys) throws IOException {
-            return noWait ? MoveWatch.of(call.image(), keys) : MoveWatch.await(call, keys);
+            return noWait ? MoveProgress.of(call.image(), keys) : MoveProgress.await(call, keys);
         }
 
         public int exitStatus(MoveList result) {
@@ -135,7 +135,7 @@ public final class MailMoveOperations {
         public MoveList run(Invocation call) throws IOException {
             ClusterImage image = call.image();
             Optional<Caller> caller = call.control().caller().filter(Caller::limited);
-            return MoveWatch.of(
+            return MoveProgress.of(
                     image,
                     MailMoves.all(image)
                             .filter(move -> caller.isEmpty()

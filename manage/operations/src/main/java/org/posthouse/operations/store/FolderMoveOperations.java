@@ -15,7 +15,7 @@ import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
-import org.posthouse.operations.client.MoveWatch.MoveList;
+import org.posthouse.operations.client.MoveProgress.MoveList;
 import org.posthouse.operations.people.MailMoveOperations;
 
 @Topic(name = "folder")

@@ -17,11 +17,11 @@ import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
 
 /// Shows moves of mail between virtual servers, and follows them to their end.
-public final class MoveWatch {
+public final class MoveProgress {
     private static final long POLL_MILLIS = 200;
     private static final long TELL_EVERY_NANOS = Duration.ofSeconds(5).toNanos();
 
-    private MoveWatch() {}
+    private MoveProgress() {}
 
     /// @param name a user's address, or a folder
     /// @param kind `user`, `public` or `shared`
