@@ -10,7 +10,6 @@ import org.posthouse.link.SessionToken;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.scan.Origin;
 import org.posthouse.session.LineSession;
 import org.posthouse.session.Login;
 import org.slf4j.Logger;
