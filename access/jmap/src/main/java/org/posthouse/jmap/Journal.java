@@ -31,7 +31,6 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.Records;
-import org.shredzone.acme4j.toolbox.JSON;
 
 /// Makes each call that changes something happen once, however often its request is repeated, and on whichever owner.
 ///
