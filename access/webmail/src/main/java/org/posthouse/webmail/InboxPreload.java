@@ -9,7 +9,6 @@ import java.util.UUID;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Principals;
 import org.posthouse.jmap.Writing;
-import org.shredzone.acme4j.toolbox.JSON;
 
 /// Makes the requests with which the page begins, while the browser still fetches the page's script. The page takes an
 /// answer only for the very same calls (`jmap.js`), so one that asks differently is slower but not wrong.

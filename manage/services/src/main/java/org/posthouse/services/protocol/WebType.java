@@ -28,7 +28,6 @@ import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.webmail.JmapService;
 import org.posthouse.webmail.JmapService.Served;
-import org.shredzone.acme4j.connector.Resource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
