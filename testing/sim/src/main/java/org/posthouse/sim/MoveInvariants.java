@@ -36,7 +36,7 @@ final class MoveInvariants {
         State before = account(server, op.user()).state();
         if (!stores.get(server).apply(op)) {
             world.tally.add(
-                    op instanceof MovedMail.Deliver ? "deliveries refused by a move" : "steps refused by a store");
+                    op instanceof MovedMail.NewMail ? "deliveries refused by a move" : "steps refused by a store");
             return;
         }
         MovedMail.Account now = account(server, op.user());
@@ -69,12 +69,12 @@ final class MoveInvariants {
                 user + " lacks an acknowledged message on " + server);
     }
 
-    void acknowledged(MovedMail.Deliver mail) {
+    void acknowledged(MovedMail.NewMail mail) {
         acknowledged.get(mail.user()).add(mail.number());
         world.tally.add("deliveries acknowledged");
     }
 
-    boolean isAcknowledged(MovedMail.Deliver mail) {
+    boolean isAcknowledged(MovedMail.NewMail mail) {
         return acknowledged.get(mail.user()).contains(mail.number());
     }
 

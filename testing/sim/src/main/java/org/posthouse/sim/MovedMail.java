@@ -37,7 +37,7 @@ final class MovedMail {
         String user();
     }
 
-    record Deliver(String user, long number) implements Op {}
+    record NewMail(String user, long number) implements Op {}
 
     /// @param copy what the source sends; ignored by other steps
     record Advance(String user, Step step, long attempt, Account copy) implements Op {}
@@ -56,7 +56,7 @@ final class MovedMail {
         Account before = of(op.user());
         Account after =
                 switch (op) {
-                    case Deliver deliver -> before.state == State.HERE ? with(before, deliver.number) : null;
+                    case NewMail deliver -> before.state == State.HERE ? with(before, deliver.number) : null;
                     case Advance advance -> advance.attempt < before.attempt ? null : advanced(before, advance);
                 };
         if (after != null) {

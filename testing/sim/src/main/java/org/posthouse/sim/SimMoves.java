@@ -129,13 +129,13 @@ final class SimMoves {
 
     private void send() {
         if (!calm) {
-            deliver(new MovedMail.Deliver(any(USERS), world.number()));
+            deliver(new MovedMail.NewMail(any(USERS), world.number()));
             world.time.after(world.random.nextInt(MAIL_MILLIS), this::send);
         }
     }
 
     /// As a front end does: by any node's directory, however old, and again until it hears an answer.
-    private void deliver(MovedMail.Deliver mail) {
+    private void deliver(MovedMail.NewMail mail) {
         List<SimNode> alive = new ArrayList<>(world.nodes.values());
         alive.removeIf(node -> !node.alive() || !node.agent().image().created());
         Optional<String> home = Optional.of(alive)
