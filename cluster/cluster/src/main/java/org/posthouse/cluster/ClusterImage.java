@@ -62,7 +62,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 20;
+    public static final int FEATURE_LEVEL = 21;
+
+    /// From this level on calendars invite, are shared and keep deleted items, and there are rooms.
+    public static final int SCHEDULING_LEVEL = 21;
 
     /// From this level on users have calendars and address books.
     public static final int CALENDARS_LEVEL = 20;

@@ -74,6 +74,11 @@ public final class CollectionChange {
         writes.putAll(PURGING.putting("", collection.key()));
     }
 
+    /// Changes records of the user's other kinds in the same entry.
+    public void write(Map<String, String> records) {
+        writes.putAll(records);
+    }
+
     /// Negative if it frees space.
     public long addedBytes() {
         return addedBytes;

@@ -34,12 +34,12 @@ public record CollectionId(Type type, String name) {
     }
 
     /// Its record's key, with which the keys of its items begin.
-    String key() {
+    public String key() {
         return type.prefix + name + "/";
     }
 
     /// Of its own key or an item's.
-    static CollectionId ofKey(String key) {
+    public static CollectionId ofKey(String key) {
         Type type = key.startsWith(Type.CALENDAR.prefix) ? Type.CALENDAR : Type.ADDRESS_BOOK;
         return new CollectionId(type, key.split("/", 3)[1]);
     }

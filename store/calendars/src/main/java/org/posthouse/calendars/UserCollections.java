@@ -77,15 +77,15 @@ public final class UserCollections {
         store.confirm(epoch);
     }
 
-    MailStore store() {
+    public MailStore store() {
         return store;
     }
 
-    String user() {
+    public String user() {
         return user;
     }
 
-    <T> Records<T> records(RecordKind<T> kind) {
+    public <T> Records<T> records(RecordKind<T> kind) {
         return kind.in(store, user);
     }
 

@@ -21,7 +21,7 @@ public final class CalendarItems {
     }
 
     /// The series and its exceptions.
-    static List<VComponent> parts(VComponent calendar) {
+    public static List<VComponent> parts(VComponent calendar) {
         return calendar.components().stream()
                 .filter(each -> !each.name().equals("VTIMEZONE") && !each.name().startsWith("X-"))
                 .toList();
