@@ -11,3 +11,9 @@ test('a bookmark of an earlier release, without the slash, still works', () => {
   globalThis.location = {hash: '#folder=F1'};
   assert.deepEqual(route(), {folder: 'F1'});
 });
+
+test('a section keeps its keys from the mail', () => {
+  globalThis.location = {hash: link({section: 'calendar', view: 'week', date: ''})};
+  assert.equal(location.hash, '#/calendar?view=week');
+  assert.deepEqual(route(), {section: 'calendar'});
+});

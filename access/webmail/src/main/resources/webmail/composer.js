@@ -20,7 +20,7 @@ addEventListener('beforeunload', event => {
   if (document.querySelector('.composer') && (current.draft.unsaved || current.busy)) event.preventDefault();
 });
 document.addEventListener('visibilitychange', () => document.hidden && current?.save());
-addEventListener('hashchange', () => (route().thread || route().page) && current?.resize(true));
+addEventListener('hashchange', () => (route().thread || route().page || route().section) && current?.resize(true));
 
 export function compose(draft, identities) {
   current ??= new Composer(draft, identities);

@@ -2,6 +2,7 @@
 import {dialog} from './dialogs.js';
 import {h, preference} from './dom.js';
 import {route} from './route.js';
+import {sectionShortcuts} from './sections.js';
 import {t} from './words.js';
 
 // By the heading in the sheet: a command, its words, and its keys.
@@ -38,8 +39,11 @@ const SHORTCUTS = [
 
 const CAPS = {Escape: 'Esc', Delete: 'Del', I: '⇧ I', U: '⇧ U'};
 
+const shownShortcuts = () =>
+  sectionShortcuts().length ? [[t(`section.${route().section}`), sectionShortcuts()]] : SHORTCUTS;
+
 export const showShortcuts = () => dialog(t('shortcuts'), () => h('div.shortcuts', {tabindex: 0},
-  SHORTCUTS.map(([title, entries]) => h('div', h('h3', title), h('dl', entries.map(([, label, ...keys]) =>
+  shownShortcuts().map(([title, entries]) => h('div', h('h3', title), h('dl', entries.map(([, label, ...keys]) =>
     h('div', h('dt', label), h('dd', keys.map(key => h('kbd', CAPS[key] ?? key))))))))), 'broad');
 
 const commands = new Map(SHORTCUTS.flatMap(([, entries]) => entries)
@@ -52,8 +56,15 @@ function onKey(event) {
   const busy = event.target.closest?.('input:not([type=checkbox]), textarea, select, [contenteditable], .composer')
     || document.querySelector('dialog[open]');
   // Single keys get in the way of speech input, so they can be turned off (WCAG 2.1.4).
-  if (!command || busy || event.ctrlKey || event.metaKey || event.altKey || preference('keys') === 'off') return;
-  if (route().page && command !== 'help' && command !== 'write') return;
+  if (busy || event.ctrlKey || event.metaKey || event.altKey || preference('keys') === 'off') return;
+  const own = sectionShortcuts().find(([, , ...keys]) => keys.includes(event.key));
+  if (own) {
+    event.preventDefault();
+    return void own[0]();
+  }
+  if (event.key === 'Escape' && document.querySelector('.app.drawer')) return void runCommand('drawer');
+  if (!command) return;
+  if ((route().page || route().section) && command !== 'help' && command !== 'write') return;
   event.preventDefault();
   runCommand(command);
 }

@@ -16,8 +16,9 @@ const app = h('div.app', sidebar, h('div.veil', {'data-command': 'drawer'}), h('
 
 function drawFolders() {
   const unread = folderByRole('inbox')?.unreadEmails;
-  const {page} = route();
-  const title = page ? t(page === 'quarantine' ? 'page.quarantine' : 'settings') : view.title;
+  const {page, section} = route();
+  const title = section ? t(`section.${section}`)
+    : page ? t(page === 'quarantine' ? 'page.quarantine' : 'settings') : view.title;
   document.title = `${unread ? `(${unread}) ` : ''}${title} – Posthouse`;
   drawSidebar();
 }
@@ -29,8 +30,12 @@ function currentListing() {
 
 async function follow() {
   const place = route();
-  app.dataset.shows = place.page ? 'settings' : place.thread ? 'reading' : 'list';
+  app.dataset.shows = place.section ? 'section' : place.page ? 'settings' : place.thread ? 'reading' : 'list';
   app.classList.remove('drawer');
+  if (place.section) {
+    drawFolders();
+    return (await import('./rest.js')).showSection(place.section);
+  }
   view.open = place.thread ?? null;
   const loading = show(currentListing());
   drawSearch(place);
@@ -49,6 +54,7 @@ async function start() {
   threadEvents.addEventListener('select', drawList);
   folderEvents.addEventListener('change', () => {
     const folders = foldersOf(view.accountId);
+    if (route().section) return drawFolders();
     if (view.accountId && !(view.folder ? folders.some(folder => folder.id === view.folder.id) : folders.length)) {
       if (view.accountId !== ownAccount()) history.replaceState(null, '', link({page: route().page}));
       return follow();

@@ -7,6 +7,7 @@ import {startNotices} from './notices.js';
 import {startPush} from './push.js';
 
 export {run};
+export {showSection} from './sections.js';
 export {showSettings} from './settings.js';
 
 export function startRest(app, reading) {

@@ -6,7 +6,7 @@ import {commandButton, fill, h, icon, logo, preference} from './dom.js';
 import {accountName, accounts, foldersOf, hasRole, mayCreateTopLevel, pictureOf} from './folders.js';
 import {ownAccount, session, unavailable} from './jmap.js';
 import {labelHue, labelName, ownLabels} from './labels.js';
-import {link, route, searching} from './route.js';
+import {SECTIONS, link, route, searching} from './route.js';
 import {optional, picture} from './templates.js';
 import {view} from './threads.js';
 import {number, t} from './words.js';
@@ -16,9 +16,14 @@ import {number, t} from './words.js';
 const INDENTS_MAX = 4;
 const tree = h('div.tree', {onclick: fold});
 const foot = h('div.side-foot');
+const switcher = h('div.switcher');
+
+/** @type {Record<string, string>} where the reader last was in each section */
+const visited = {};
 
 export const sidebar = h('nav.sidebar', {'aria-label': t('folders')},
   h('div.brand', logo(), 'Posthouse', commandButton('drawer', 'close', t('close'), {class: 'narrow'})),
+  switcher,
   h('button.primary.write', {'data-command': 'write'}, icon('write'), t('write')),
   tree,
   foot);
@@ -136,7 +141,16 @@ function labelGroup() {
     </ul>`)}`);
 }
 
+function drawSwitcher() {
+  const {section = 'mail', page, mailto} = route();
+  if (!page && !mailto) visited[section] = location.hash;
+  render(['mail', ...SECTIONS].map(name => html`<a aria-current=${optional(name === section && 'true')}
+    href=${visited[name] || link({section: name !== 'mail' && name})}
+    >${picture(name === 'mail' ? 'unread' : name)}${t(`section.${name}`)}</a>`), switcher);
+}
+
 export function drawSidebar() {
+  drawSwitcher();
   /** @type {Folder[]} */
   const own = foldersOf(ownAccount());
   const from = (/** @type {(folder: Folder) => boolean} */ test) =>

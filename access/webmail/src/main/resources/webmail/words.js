@@ -15,6 +15,9 @@ const THIS_YEAR = dates({day: 'numeric', month: 'short'});
 const EARLIER = dates({dateStyle: 'medium'});
 const IN_FULL = dates({dateStyle: 'medium', timeStyle: 'short'});
 
+/** Adds the words of a section. */
+export const learn = words => Object.assign(page.words, words);
+
 export const knows = key => key in page.words;
 
 /** The words for a key, with each {name} filled in. A plural is chosen by values.count. */

@@ -48,6 +48,8 @@ public final class WebmailPages implements HttpService {
             "text/javascript; charset=utf-8",
             "css",
             "text/css; charset=utf-8",
+            "json",
+            "application/json",
             "svg",
             "image/svg+xml",
             "png",

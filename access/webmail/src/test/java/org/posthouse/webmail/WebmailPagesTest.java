@@ -11,6 +11,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,8 +99,10 @@ class WebmailPagesTest {
     void allLanguagesHaveTheSameKeysAndPlaceholders() throws IOException {
         assertThat(files).containsKeys("languages/de.json", "languages/fr.json");
         for (String name : files.keySet()) {
-            if (name.startsWith("languages/")) {
-                assertThat(placeholders(name)).as(name).isEqualTo(placeholders("languages/en.json"));
+            if (name.contains("languages/")) {
+                assertThat(placeholders(name))
+                        .as(name)
+                        .isEqualTo(placeholders(name.replaceAll("\\w+\\.json", "en.json")));
             }
         }
     }
@@ -108,7 +111,13 @@ class WebmailPagesTest {
     void theScriptsUseOnlyWordsThatExist() throws IOException {
         Set<String> used = found("\\bt\\('([^']+)'", String.join("\n", files.values()));
         assertThat(used).hasSizeGreaterThan(100);
-        assertThat(placeholders("languages/en.json").keySet()).containsAll(used);
+        List<String> known = new ArrayList<>();
+        for (String name : files.keySet()) {
+            if (name.endsWith("languages/en.json")) {
+                known.addAll(placeholders(name).keySet());
+            }
+        }
+        assertThat(known).doesNotHaveDuplicates().containsAll(used);
     }
 
     private static Map<String, Set<String>> placeholders(String language) throws IOException {
