@@ -187,7 +187,7 @@ public final class EventTimes {
         return found;
     }
 
-    /// Of a rule only the last two years: Outlook's begin in 1601.
+    /// Of a rule only the last three years: Outlook's begin in 1601.
     private static List<LocalDateTime> onsets(VComponent observance, Optional<String> rule, LocalDateTime at) {
         LocalDateTime first = local(observance.value("DTSTART").orElseThrow());
         List<LocalDateTime> onsets = new ArrayList<>(List.of(first));
@@ -199,7 +199,7 @@ public final class EventTimes {
                     .map(until -> date(until).plusDays(1).atStartOfDay())
                     .filter(at::isAfter)
                     .orElse(at);
-            LocalDateTime seed = first.withYear(Math.max(first.getYear(), last.getYear() - 1));
+            LocalDateTime seed = first.withYear(Math.max(first.getYear(), last.getYear() - 2));
             onsets.addAll(new Recur<LocalDateTime>(rule.get().replaceAll(";UNTIL=\\w+|UNTIL=\\w+;", ""))
                     .getDates(seed, seed, last));
         }
