@@ -58,8 +58,9 @@ final class DavAccount {
         send("PUT", path, text, "If-None-Match: *").require(201);
     }
 
-    /// Events over five years. One in 20 repeats weekly, ten times; one in 500 without an end.
-    void fill(int count, Filler filler) throws IOException {
+    /// Events over five years. One in 20 repeats weekly, ten times; one in 500 without an end. A first listing lets
+    /// a server make its caches.
+    DavAccount fill(int count, Filler filler) throws IOException {
         for (int n = 0; n < count; n++) {
             filler.store(
                     calendar + "e" + n + ".ics",
@@ -76,6 +77,11 @@ final class DavAccount {
                                     + "@partner.example|TEL;TYPE=CELL:+1 555 " + n
                                     + "|ADR:;;1 Main Street;Town;;12345;"));
         }
+        try (client) {
+            send("REPORT", calendar, DavTexts.sync("", ""), "Depth: 0").require(207);
+            send("REPORT", book, DavTexts.sync("", ""), "Depth: 0").require(207);
+        }
+        return this;
     }
 
     private static String event(String uid, int n, String more) {

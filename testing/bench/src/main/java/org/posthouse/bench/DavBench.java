@@ -15,6 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.posthouse.testkit.Cyrus;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.DavTexts;
@@ -62,6 +66,8 @@ final class DavBench implements Callable<Integer> {
 
     private final Map<String, DavAccount> accounts = new LinkedHashMap<>();
 
+    private final List<Callable<DavAccount>> fillers = new ArrayList<>();
+
     private interface Work {
         long on(DavAccount account) throws IOException;
     }
@@ -77,17 +83,18 @@ final class DavBench implements Callable<Integer> {
         try (RunningSample cluster = RunningSample.start(Files.createTempDirectory(parent, "posthouse-bench"), layout);
                 Cyrus cyrus = wanted(Cyrus.missingDav()) ? Cyrus.withDav(peers.resolve("cyrus")) : null;
                 Radicale radicale = wanted(Radicale.missing()) ? new Radicale(peers.resolve("radicale")) : null) {
-            fill(OURS, cluster.https(), "user1@example.org", "user1@example.org/default/", items);
-            fill(TENTH, cluster.https(), "user2@example.org", "user2@example.org/default/", items / 10);
+            add(OURS, cluster.https(), "user1@example.org", "user1@example.org/default/", items);
+            add(TENTH, cluster.https(), "user2@example.org", "user2@example.org/default/", items / 10);
             if (cyrus != null) {
                 try (ImapClient admin = cyrus.login("admin")) {
                     admin.command("CREATE user.ann");
                 }
-                fill("Cyrus", cyrus.site(), "ann", "user/ann/Default/", items);
+                add("Cyrus", cyrus.site(), "ann", "user/ann/Default/", items);
             }
             if (radicale != null) {
-                fill(radicale);
+                add(radicale);
             }
+            fill();
             out.println("Median times in ms, how much was found, and the faster peer's time divided by ours");
             measure("first sync, events", DavAccount::firstSyncOfEvents);
             measure("first sync, contacts", DavAccount::firstSyncOfContacts);
@@ -106,22 +113,33 @@ final class DavBench implements Callable<Integer> {
         return !alone && missing.isEmpty();
     }
 
-    private void fill(String name, URI site, String user, String collection, int count) throws IOException {
-        try (DavClient client = new DavClient(site, user, RunningSample.PASSWORD)) {
-            DavAccount account =
-                    new DavAccount(client, "/dav/calendars/" + collection, "/dav/addressbooks/" + collection);
-            account.fill(count, account::create);
-            accounts.put(name, account);
-        }
+    private void add(String name, URI site, String user, String collection, int count) {
+        DavClient client = new DavClient(site, user, RunningSample.PASSWORD);
+        DavAccount account = new DavAccount(client, "/dav/calendars/" + collection, "/dav/addressbooks/" + collection);
+        accounts.put(name, account);
+        fillers.add(() -> account.fill(count, account::create));
     }
 
-    private void fill(Radicale radicale) throws IOException {
+    private void add(Radicale radicale) throws IOException {
         DavAccount account = new DavAccount(new DavClient(radicale.site(), "ann", "any"), "/ann/c/", "/ann/a/");
         String type = "<set><prop><resourcetype><collection/><a:addressbook/></resourcetype></prop></set>";
         account.client.send("MKCALENDAR", "/ann/c/", "").require(201);
         account.client.send("MKCOL", "/ann/a/", DavTexts.xml("mkcol", type)).require(201);
-        account.fill(items, radicale::store);
         accounts.put("Radicale", account);
+        fillers.add(() -> account.fill(items, radicale::store));
+    }
+
+    /// All servers at once, since it is not measured.
+    private void fill() throws IOException {
+        long begun = System.nanoTime();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<DavAccount> filled : threads.invokeAll(fillers)) {
+                filled.get();
+            }
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IOException("cannot store the items: " + e.getMessage(), e);
+        }
+        spec.commandLine().getOut().printf("  filled   in %d s%n", (System.nanoTime() - begun) / 1_000_000_000);
     }
 
     private void measure(String name, Work work) throws IOException {
