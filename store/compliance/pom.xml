@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>fulltext</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>

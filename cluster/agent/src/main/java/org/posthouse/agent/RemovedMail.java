@@ -2,8 +2,11 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.posthouse.calendars.CollectionHandOver;
+import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
@@ -58,6 +61,12 @@ final class RemovedMail {
         try {
             if (LegalHolds.has(image, stored)) { // The store may not have the hold yet.
                 throw new StoreException(StoreException.Kind.REFUSED, "it is on legal hold");
+            }
+            if (!removed.heir().isEmpty()) {
+                CollectionHandOver.copy(
+                        UserCollections.openStored(store, stored, InstantSource.system()),
+                        UserCollections.openStored(store, removed.heir(), InstantSource.system()),
+                        removed.user().address());
             }
             Action<Action.Done> action = removed.heir().isEmpty()
                     ? new Action.DropUser(stored)

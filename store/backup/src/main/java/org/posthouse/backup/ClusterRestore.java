@@ -235,6 +235,7 @@ final class ClusterRestore {
                     job.report().problem("the mail of " + user + " is not restored: " + e.getMessage());
                 }
             }
+            job.serverRestore(point.servers().get(users.getKey()), group, point).missingItemsOf(users.getValue());
             job.warnOfQuotas(group, users.getValue(), "");
         }
         restore.addNotes();

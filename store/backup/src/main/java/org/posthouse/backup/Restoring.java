@@ -17,6 +17,7 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.UserMail;
 
 /// What the restores of one job share.
@@ -71,9 +72,7 @@ record Restoring(
         for (DirectoryImage.User user : host.image().directory().users().values()) {
             long quota = user.quotaBytes();
             if (quota > 0 && user.virtualServer().equals(group) && accounts.contains(user.storedAs())) {
-                long used = host.mail(group, user.storedAs()).folders().stream()
-                        .mapToLong(UserMail.Folder::bytes)
-                        .sum();
+                long used = usedBytes(host.mail(group, user.storedAs()));
                 if (used >= quota * QUOTA_WARNING_SHARE) {
                     report.notes.add(
                             "Warning: " + user.address() + " now uses " + BackupResult.size(used) + " of a quota of "
@@ -85,6 +84,12 @@ record Restoring(
             report.notes.add("Raise the quota with 'posthouse user quota'"
                     + (below.isEmpty() ? "." : ", or delete the restored copy and restore with --missing."));
         }
+    }
+
+    private static long usedBytes(UserMail mail) throws IOException {
+        long[] used = {mail.folders().stream().mapToLong(UserMail.Folder::bytes).sum()};
+        UserData.RECORD_BYTES.forEach(mail, "", (_, bytes) -> used[0] += bytes);
+        return used[0];
     }
 
     /// Adds a saved message under a new UID.

@@ -114,12 +114,13 @@ final class ServerRestore {
         }
     }
 
-    /// Applies the user's legal hold, and adds the saved held mail to what the store has.
+    /// Applies the user's legal hold, and adds the saved held mail and items to what the store has.
     void heldMail(String user, boolean resumed) throws IOException {
         store.execute(new Action.SetHold(user, true));
         if (saved.accounts().containsKey(HeldMail.account(user))) {
             wholeAccount(HeldMail.account(user), "", resumed);
         }
+        recordsOf(Set.of(HeldMail.account(user)));
     }
 
     /// @return empty if it cannot be read
@@ -175,8 +176,9 @@ final class ServerRestore {
     /// @return how many messages the queue has got
     int services(Predicate<String> tables) throws IOException {
         mail.annotate(store, 0, saved.store().metadata(), new MailRestore.Route("", "", ""));
-        records(tables.and(
-                table -> !table.equals(QUARANTINE) && !table.startsWith(NEWS) && !table.equals(ArticleNumbers.TABLE)));
+        records(tables.and(table -> !HeldMail.isTable(table))
+                .and(table ->
+                        !table.equals(QUARANTINE) && !table.startsWith(NEWS) && !table.equals(ArticleNumbers.TABLE)));
         Set<String> waiting = new HashSet<>();
         for (List<Queued> some = live.queued(0);
                 !some.isEmpty();
@@ -198,6 +200,29 @@ final class ServerRestore {
         records(
                 users.stream().map(Memos::userTable).collect(Collectors.toSet())::contains,
                 EnumSet.of(RecordLifetime.PERMANENT));
+    }
+
+    /// The events, tasks and contacts that users have lost since.
+    void missingItemsOf(Set<String> users) throws IOException {
+        Set<String> tables = users.stream().map(Memos::userTable).collect(Collectors.toSet());
+        MissingItems missing = new MissingItems(live);
+        RecordRestore restore = new RecordRestore(live);
+        long count = 0;
+        for (Point.Memos page : saved.memos()) {
+            String table = page.page().table();
+            if (tables.contains(table)) {
+                SortedMap<String, String> memos = texts(page);
+                missing.retain(table, memos);
+                memos = restore.writes(table, memos, System.currentTimeMillis());
+                count += memos.keySet().stream().filter(MissingItems::isItem).count();
+                if (!memos.isEmpty()) {
+                    store.execute(new Action.Remember(table, memos));
+                }
+            }
+        }
+        if (count > 0) {
+            report.notes.add("Events, tasks and contacts restored: " + count + ".");
+        }
     }
 
     private void records(Predicate<String> tables) throws IOException {

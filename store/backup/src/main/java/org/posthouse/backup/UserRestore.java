@@ -194,6 +194,10 @@ final class UserRestore {
         if (request.place() == BackupRequest.Place.MISSING) {
             MissingRestore missing = new MissingRestore(job, to.group, chosen.point);
             missing.folders(chosen.account, folders, route);
+            if (request.folder().isEmpty() && route.from().equals(route.to())) {
+                job.serverRestore(chosen.point.servers().get(chosen.from), to.group, chosen.point)
+                        .missingItemsOf(Set.of(to.storedAs));
+            }
             missing.addNotes();
         } else if (request.folder().isEmpty()) {
             restore.account(chosen.account, route, false);

@@ -1,8 +1,11 @@
 package org.posthouse.calendars;
 
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
@@ -26,13 +29,19 @@ final class CalendarRecords {
     /// By [#endKey] and name, so that a query skips all that is over.
     static final RecordKind<ItemSummary> BY_END = derived("index/end/", ItemSummary.CODEC);
 
+    /// A calendar's rows of [#BY_END] once more, if they span more than [#SHORT_SECONDS]. So a query also skips the
+    /// short items that are still to come.
+    static final RecordKind<ItemSummary> LONG_BY_END = derived("index/long/", ItemSummary.CODEC);
+
+    static final long SHORT_SECONDS = Duration.ofDays(7).toSeconds();
+
     /// Names, by [#uidKey].
     static final RecordKind<String> BY_UID = derived("index/uid/", RecordCodec.TEXT);
 
     /// The version of each collection's last change.
     static final RecordKind<Long> VERSIONS = derived("index/version/", RecordCodec.NUMBER);
 
-    /// The four above.
+    /// The five above.
     static final RecordKind<String> INDEX = derived("index/", RecordCodec.TEXT);
 
     /// Under the empty key, the key of a deleted collection that still has items.
@@ -40,8 +49,15 @@ final class CalendarRecords {
 
     /// @param state of [#ITEMS] that the index shows; a restore leaves it behind
     /// @param builtAt the state at which the index was last built
-    record Totals(long state, long builtAt, long bytes) {
-        static final Totals NONE = new Totals(0, 0, 0);
+    /// @param hasLong whether [#LONG_BY_END] is complete; an earlier release drops this field as it changes an item
+    record Totals(long state, long builtAt, long bytes, boolean hasLong) {
+        static final Totals NONE = new Totals(0, 0, 0, true);
+
+        Map<String, String> writes() {
+            Map<String, String> writes = new HashMap<>(TOTALS.putting("", this));
+            writes.putAll(UserData.RECORD_BYTES.putting("", bytes));
+            return writes;
+        }
     }
 
     private CalendarRecords() {}
@@ -60,7 +76,24 @@ final class CalendarRecords {
     }
 
     static void index(CollectionId collection, String name, StoredItem item, Map<String, String> writes) {
-        writes.putAll(BY_END.putting(endKey(collection, item.summary().end()) + name, item.summary()));
+        String key = endKey(collection, item.summary().end()) + name;
+        writes.putAll(BY_END.putting(key, item.summary()));
+        if (isLong(collection, item.summary())) {
+            writes.putAll(LONG_BY_END.putting(key, item.summary()));
+        }
         writes.putAll(BY_UID.putting(uidKey(collection, item.uid()), name));
+    }
+
+    static void unindex(CollectionId collection, String name, StoredItem item, Map<String, String> writes) {
+        String key = endKey(collection, item.summary().end()) + name;
+        writes.putAll(BY_END.removing(key));
+        if (isLong(collection, item.summary())) {
+            writes.putAll(LONG_BY_END.removing(key));
+        }
+        writes.putAll(BY_UID.removing(uidKey(collection, item.uid())));
+    }
+
+    private static boolean isLong(CollectionId collection, ItemSummary item) {
+        return collection.type() == CollectionId.Type.CALENDAR && item.end() - item.start() > SHORT_SECONDS;
     }
 }

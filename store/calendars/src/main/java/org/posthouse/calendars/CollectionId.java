@@ -23,6 +23,11 @@ public record CollectionId(Type type, String name) {
             return this == CALENDAR ? List.of("VEVENT", "VTODO", "VJOURNAL") : List.of("VCARD");
         }
 
+        /// Of an item's file.
+        public String ending() {
+            return this == CALENDAR ? ".ics" : ".vcf";
+        }
+
         /// The one that every user has from the start.
         public CollectionId first() {
             return new CollectionId(this, DEFAULT);

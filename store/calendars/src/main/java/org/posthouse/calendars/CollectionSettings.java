@@ -1,15 +1,42 @@
 package org.posthouse.calendars;
 
+import java.io.Reader;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 
 /// What is stored of a calendar or address book itself.
 ///
 /// @param components those that it accepts
 /// @param properties what clients have set, such as name and colour: XML elements by `{namespace}name`
 public record CollectionSettings(List<String> components, SortedMap<String, String> properties) {
+    private static final String DISPLAY_NAME = "{DAV:}displayname";
+
     public static CollectionSettings defaults(CollectionId.Type type) {
         return new CollectionSettings(type.components(), Collections.emptySortedMap());
+    }
+
+    /// Empty unless a client has set one.
+    public Optional<String> displayName() {
+        try {
+            String xml = properties.getOrDefault(DISPLAY_NAME, "<none/>");
+            XMLStreamReader in = XMLInputFactory.newDefaultFactory().createXMLStreamReader(Reader.of(xml));
+            in.nextTag();
+            return Optional.of(in.getElementText().strip()).filter(name -> !name.isEmpty());
+        } catch (XMLStreamException _) {
+            return Optional.empty(); // It has elements in place of a text.
+        }
+    }
+
+    public CollectionSettings named(String displayName) {
+        String text = displayName.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        SortedMap<String, String> all = new TreeMap<>(properties);
+        all.put(DISPLAY_NAME, "<displayname xmlns=\"DAV:\">" + text.replaceAll("\\p{Cntrl}", " ") + "</displayname>");
+        return new CollectionSettings(components, all);
     }
 }

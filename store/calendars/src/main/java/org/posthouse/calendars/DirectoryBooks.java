@@ -5,25 +5,30 @@ import static java.util.stream.Collectors.joining;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.ItemFacts;
 import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryListing;
 
-/// The users, team mailboxes and lists of each domain as an address book, made again when the directory changes.
+/// The users, team mailboxes and lists of each domain as an address book. A change of the directory makes only the
+/// cards of those who are new or have another name.
 public final class DirectoryBooks {
-    private final Map<String, ItemSource> books = new HashMap<>();
-    private DirectoryImage madeFrom = DirectoryImage.EMPTY;
+    private final Map<String, Book> books = new HashMap<>();
+    private final Set<String> upToDate = new HashSet<>();
+    private DirectoryImage namesFrom = DirectoryImage.EMPTY;
 
-    private record Book(String tag, SortedMap<String, StoredItem> cards) implements ItemSource {
+    /// @param names by address
+    private record Book(String tag, SortedMap<String, StoredItem> cards, Map<String, String> names)
+            implements ItemSource {
         @Override
         public Optional<StoredItem> item(String name) {
             return Optional.ofNullable(cards.get(name));
@@ -41,34 +46,51 @@ public final class DirectoryBooks {
     @SuppressWarnings("ReferenceEquality")
     // Justification: an image keeps the maps that did not change, and comparing their contents is what this avoids.
     public synchronized ItemSource of(DirectoryImage directory, String user) {
-        if (madeFrom.users() != directory.users() || madeFrom.lists() != directory.lists()) {
-            books.clear();
-            madeFrom = directory;
+        if (namesFrom.users() != directory.users() || namesFrom.lists() != directory.lists()) {
+            upToDate.clear();
+            namesFrom = directory;
         }
-        return books.computeIfAbsent(user.substring(user.lastIndexOf('@')), this::make);
+        String atDomain = user.substring(user.lastIndexOf('@'));
+        Book book = books.getOrDefault(atDomain, new Book(StoredItem.hash(""), new TreeMap<>(), Map.of()));
+        if (upToDate.add(atDomain)) {
+            Map<String, String> names = names(atDomain);
+            book = book.names.equals(names) ? book : revised(book, names);
+            books.put(atDomain, book);
+        }
+        return book;
     }
 
-    private Book make(String atDomain) {
-        SortedMap<String, StoredItem> cards = new TreeMap<>();
-        BiConsumer<String, String> add = (address, name) -> {
-            if (address.endsWith(atDomain)) {
-                String uid = UUID.nameUUIDFromBytes(address.getBytes(UTF_8)).toString();
+    private Map<String, String> names(String atDomain) {
+        Map<String, String> found = new HashMap<>();
+        namesFrom.users().values().stream()
+                .filter(user -> user.address().endsWith(atDomain) && DirectoryListing.user(user))
+                .forEach(user -> found.put(user.address(), user.displayName()));
+        namesFrom.lists().values().stream()
+                .filter(list -> list.address().endsWith(atDomain) && DirectoryListing.list(list))
+                .forEach(list -> found.put(list.address(), ""));
+        return found;
+    }
+
+    private static Book revised(Book old, Map<String, String> names) {
+        SortedMap<String, StoredItem> cards = new TreeMap<>(old.cards);
+        old.names.keySet().stream()
+                .filter(address -> !names.containsKey(address))
+                .forEach(address -> cards.remove(uid(address) + ".vcf"));
+        names.forEach((address, name) -> {
+            if (!name.equals(old.names.get(address))) {
+                String uid = uid(address);
                 String text = ContactCards.of(uid, name.isBlank() ? address : name, address);
                 cards.put(
                         uid + ".vcf",
                         StoredItem.of(text, new ItemFacts(uid, "VCARD", TimeRange.ALWAYS), Instant.EPOCH));
             }
-        };
-        madeFrom.users().values().stream()
-                .filter(DirectoryListing::user)
-                .forEach(user -> add.accept(user.address(), user.displayName()));
-        madeFrom.lists().values().stream()
-                .filter(DirectoryListing::list)
-                .forEach(list -> add.accept(list.address(), ""));
-        return new Book(
-                StoredItem.hash(cards.values().stream()
-                        .map(card -> card.summary().etag())
-                        .collect(joining())),
-                cards);
+        });
+        String etags =
+                cards.values().stream().map(card -> card.summary().etag()).collect(joining());
+        return new Book(StoredItem.hash(etags), cards, names);
+    }
+
+    private static String uid(String address) {
+        return UUID.nameUUIDFromBytes(address.getBytes(UTF_8)).toString();
     }
 }

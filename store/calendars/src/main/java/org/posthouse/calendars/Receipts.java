@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 
 /// The outcomes of a user's latest changes, by which a repeated request is answered. The store's session records
 /// would not do: an import would use up those of the whole virtual server.
-record Receipts(MailStore store, String user) {
+record Receipts(UserCollections owner) {
     /// A front end repeats a request for one minute.
     static final Duration KEPT = Duration.ofMinutes(10);
     /// Whatever the clock says.
@@ -26,15 +25,15 @@ record Receipts(MailStore store, String user) {
     record Ends(long first, long next) {}
 
     Optional<Integer> find(String request) {
-        return OUTCOMES.in(store, user).get(StoredItem.hash(request)).map(Long::intValue);
+        return owner.records(OUTCOMES).get(StoredItem.hash(request)).map(Long::intValue);
     }
 
     /// Also removes up to two old ones.
     void add(String request, int outcome, Instant now, Map<String, String> writes) {
-        Ends ends = ENDS.in(store, user).get("").orElse(new Ends(0, 0));
+        Ends ends = owner.records(ENDS).get("").orElse(new Ends(0, 0));
         long first = ends.first;
         for (; first < Math.min(ends.first + 2, ends.next - KEPT_MIN); first++) {
-            Slot old = QUEUE.in(store, user).get(Long.toString(first)).orElseThrow();
+            Slot old = owner.records(QUEUE).get(Long.toString(first)).orElseThrow();
             if (Math.abs(now.getEpochSecond() - old.seconds) < KEPT.toSeconds()) {
                 break;
             }

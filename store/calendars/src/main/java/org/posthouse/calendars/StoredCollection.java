@@ -3,26 +3,26 @@ package org.posthouse.calendars;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.posthouse.calendars.CalendarRecords.BY_END;
 import static org.posthouse.calendars.CalendarRecords.BY_UID;
-import static org.posthouse.calendars.CalendarRecords.ITEMS;
 import static org.posthouse.calendars.CalendarRecords.VERSIONS;
 
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.records.RecordKind;
 
 /// One of a user's calendars or address books.
 public record StoredCollection(UserCollections owner, CollectionId id, CollectionSettings settings)
         implements ItemSource {
-    /// Lineage, version, and the last name of an unfinished first sync.
-    private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{8})-(\\d{1,18})(?:-((?:[0-9a-f]{2})++))?");
+    /// Lineage, version, and how far an unfinished first sync has come: after a dot its last index key, after a dash
+    /// the last name, as an earlier release counted.
+    private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{8})-(\\d{1,18})(?:([-.])((?:[0-9a-f]{2})++))?");
 
     /// @param items by name; empty for one that was removed
     /// @param token to continue from
@@ -32,6 +32,17 @@ public record StoredCollection(UserCollections owner, CollectionId id, Collectio
     @Override
     public String tag() {
         return token(version());
+    }
+
+    /// As clients show it.
+    public String displayName() {
+        String first = id.type() == CollectionId.Type.CALENDAR ? "Calendar" : "Contacts";
+        return settings.displayName().orElse(id.isDefault() ? first : id.name());
+    }
+
+    /// Its name beside folders of mail.
+    String folder() {
+        return (id.type() == CollectionId.Type.CALENDAR ? "Calendars/" : "Address books/") + displayName();
     }
 
     private long version() {
@@ -53,7 +64,7 @@ public record StoredCollection(UserCollections owner, CollectionId id, Collectio
 
     @Override
     public Optional<StoredItem> item(String name) {
-        return ITEMS.find(owner.store(), owner.user(), id.key() + name);
+        return owner.item(id, name);
     }
 
     public Optional<String> nameOfUid(String uid) {
@@ -62,15 +73,38 @@ public record StoredCollection(UserCollections owner, CollectionId id, Collectio
 
     @Override
     public Map<String, ItemSummary> list(TimeRange range) {
-        String from = CalendarRecords.endKey(id, range.start().getEpochSecond());
+        long start = range.start().getEpochSecond();
+        long end = range.end().getEpochSecond();
+        // A short item that ends later than this begins after the range.
+        long shortEnd = id.type() == CollectionId.Type.CALENDAR ? end + CalendarRecords.SHORT_SECONDS : Long.MAX_VALUE;
         return owner.consistently(() -> {
             Map<String, ItemSummary> found = new LinkedHashMap<>();
-            owner.records(BY_END)
-                    .entries(id.key(), from)
-                    .filter(row -> row.getValue().start() <= range.end().getEpochSecond())
-                    .forEach(row -> found.put(row.getKey().substring(from.length()), row.getValue()));
+            Consumer<Map.Entry<String, ItemSummary>> add = row -> {
+                if (row.getValue().start() <= end) {
+                    found.put(row.getKey(), row.getValue());
+                }
+            };
+            rows(BY_END, CalendarRecords.endKey(id, start))
+                    .takeWhile(row -> row.getValue().end() <= shortEnd)
+                    .forEach(add);
+            if (shortEnd < TimeRange.ALWAYS.end().getEpochSecond()) {
+                rows(CalendarRecords.LONG_BY_END, CalendarRecords.endKey(id, shortEnd + 1))
+                        .forEach(add);
+            }
             return found;
         });
+    }
+
+    /// The summaries by name, read page by page.
+    Stream<Map.Entry<String, ItemSummary>> rows() {
+        return rows(BY_END, id.key());
+    }
+
+    private Stream<Map.Entry<String, ItemSummary>> rows(RecordKind<ItemSummary> index, String from) {
+        int nameAt = CalendarRecords.endKey(id, 0).length();
+        return owner.records(index)
+                .entries(id.key(), from)
+                .map(row -> Map.entry(row.getKey().substring(nameAt), row.getValue()));
     }
 
     /// What has changed since a token; empty if that is not valid any more.
@@ -87,32 +121,37 @@ public record StoredCollection(UserCollections owner, CollectionId id, Collectio
         }
         long since = Long.parseLong(parts.group(2));
         if (parts.group(3) != null) {
-            return Optional.of(all(since, new String(HexFormat.of().parseHex(parts.group(3)), UTF_8), max));
+            String after = new String(HexFormat.of().parseHex(parts.group(4)), UTF_8);
+            return Optional.of(all(since, parts.group(3).equals(".") ? after + "\0" : "", max));
         }
         // Valid even if changes elsewhere have pushed it out of the log.
         return since == version ? Optional.of(new Changes(Map.of(), token, false)) : changed(since, version, max);
     }
 
-    private Changes all(long version, String after, int max) {
-        SortedMap<String, ItemSummary> rest = new TreeMap<>(list(TimeRange.ALWAYS)).tailMap(after, false);
-        SequencedMap<String, Optional<ItemSummary>> page = new LinkedHashMap<>();
-        rest.entrySet().stream().limit(max).forEach(each -> page.put(each.getKey(), Optional.of(each.getValue())));
-        boolean more = page.size() < rest.size();
+    /// In the order of the index. An item that changes its place meanwhile comes with the changes since `version`.
+    private Changes all(long version, String from, int max) {
+        var rows = owner.consistently(
+                () -> rows(BY_END, id.key() + from).limit(max + 1L).toList());
+        Map<String, Optional<ItemSummary>> page = LinkedHashMap.newLinkedHashMap(rows.size());
+        rows.stream().limit(max).forEach(row -> page.put(row.getKey(), Optional.of(row.getValue())));
+        if (rows.size() <= max) {
+            return new Changes(page, token(version), false);
+        }
+        var last = rows.get(max - 1);
+        String key = CalendarRecords.endKey(id, last.getValue().end()) + last.getKey();
         String cursor =
-                more ? "-" + HexFormat.of().formatHex(page.lastEntry().getKey().getBytes(UTF_8)) : "";
-        return new Changes(page, token(version) + cursor, more);
+                HexFormat.of().formatHex(key.substring(id.key().length()).getBytes(UTF_8));
+        return new Changes(page, token(version) + "." + cursor, true);
     }
 
     private Optional<Changes> changed(long since, long version, int max) {
-        return ITEMS.in(owner.store(), owner.user())
-                .keysSince(since, id.key(), max)
-                .map(delta -> {
-                    Map<String, Optional<ItemSummary>> items = new LinkedHashMap<>();
-                    for (String key : delta.keys()) {
-                        String name = key.substring(id.key().length());
-                        items.put(name, item(name).map(StoredItem::summary));
-                    }
-                    return new Changes(items, token(Math.min(delta.state(), version)), delta.more());
-                });
+        return owner.items().keysSince(since, id.key(), max).map(delta -> {
+            Map<String, Optional<ItemSummary>> items = new LinkedHashMap<>();
+            for (String key : delta.keys()) {
+                String name = key.substring(id.key().length());
+                items.put(name, item(name).map(StoredItem::summary));
+            }
+            return new Changes(items, token(Math.min(delta.state(), version)), delta.more());
+        });
     }
 }

@@ -1,6 +1,5 @@
 package org.posthouse.calendars;
 
-import static org.posthouse.calendars.CalendarRecords.BY_END;
 import static org.posthouse.calendars.CalendarRecords.COLLECTIONS;
 import static org.posthouse.calendars.CalendarRecords.INDEX;
 import static org.posthouse.calendars.CalendarRecords.ITEMS;
@@ -8,6 +7,7 @@ import static org.posthouse.calendars.CalendarRecords.PURGING;
 import static org.posthouse.calendars.CalendarRecords.TOTALS;
 import static org.posthouse.calendars.CalendarRecords.VERSIONS;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +16,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.calendars.CalendarRecords.Totals;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.Records;
@@ -43,30 +44,32 @@ public final class UserCollections {
 
     private final MailStore store;
     private final String user;
+    private final String table;
     private final InstantSource clock;
     private final Epoch epoch;
     private final ReadWriteLock lock;
 
-    private UserCollections(MailStore store, String user, InstantSource clock) {
+    private UserCollections(MailStore store, String user, String table, InstantSource clock) {
         this.store = store;
         this.user = user;
+        this.table = table;
         this.clock = clock;
         this.epoch = store.enter();
-        this.lock = LOCKS.get(Math.floorMod(user.hashCode(), LOCKS.size()));
+        this.lock = LOCKS.get(Math.floorMod(table.hashCode(), LOCKS.size()));
     }
 
     /// For one request. After a restore, it first builds the index.
     public static UserCollections open(MailStore store, String user, InstantSource clock) {
-        UserCollections opened = new UserCollections(store, user, clock);
-        if (!opened.indexed()) {
-            opened.lock.writeLock().lock();
-            try {
-                opened.tidy();
-            } finally {
-                opened.lock.writeLock().unlock();
-            }
-        }
-        return opened;
+        return new UserCollections(store, user, store.memos().tableOf(user), clock).withIndex();
+    }
+
+    /// The same by the name in the store, which a removed user has too.
+    public static UserCollections openStored(MailStore store, String storedAs, InstantSource clock) {
+        return new UserCollections(store, storedAs, Memos.userTable(storedAs), clock).withIndex();
+    }
+
+    private UserCollections withIndex() {
+        return indexed() ? this : exclusively(() -> this);
     }
 
     /// @throws StoreException `NOT_OPEN` if another node, or another virtual server, has the user's mail by now
@@ -86,7 +89,23 @@ public final class UserCollections {
     }
 
     public <T> Records<T> records(RecordKind<T> kind) {
-        return kind.in(store, user);
+        return kind.inTable(store, table);
+    }
+
+    String storedAs() {
+        return Memos.userOf(table).orElseThrow();
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    VersionedRecords<StoredItem> items() {
+        return ITEMS.inTable(store, table);
+    }
+
+    Optional<StoredItem> item(CollectionId collection, String name) {
+        return ITEMS.findInTable(store, table, collection.key() + name);
     }
 
     Totals totals() {
@@ -95,7 +114,7 @@ public final class UserCollections {
 
     /// Of mail and items together.
     public long usedBytes() {
-        return store.users().usage(user).bytes() + totals().bytes();
+        return store.users().usage(user).bytes();
     }
 
     public Optional<StoredCollection> find(CollectionId id) {
@@ -114,17 +133,23 @@ public final class UserCollections {
         return Stream.concat(find(type.first()).stream(), others).toList();
     }
 
+    void requireRoomFor(CollectionId.Type type, long more) {
+        if (all(type).size() + more > COLLECTIONS_MAX) {
+            throw new StoreException(
+                    StoreException.Kind.LIMIT,
+                    "a user has " + COLLECTIONS_MAX + " calendars at most, and as many address books");
+        }
+    }
+
     /// Carries out a request once, however often it comes.
     ///
     /// @param request the same for each repeat
     /// @param decide reads, makes its changes, and returns an outcome; nothing is stored if it throws
     /// @return the outcome of the first time
     public int change(String request, ToIntFunction<CollectionChange> decide) {
-        lock.writeLock().lock();
-        try {
-            tidy();
-            CollectionChange change = new CollectionChange(store, user, clock.instant());
-            Receipts receipts = new Receipts(store, user);
+        return exclusively(() -> {
+            CollectionChange change = new CollectionChange(this);
+            Receipts receipts = new Receipts(this);
             Optional<Integer> earlier = receipts.find(request);
             if (earlier.isPresent()) {
                 return earlier.get();
@@ -134,6 +159,36 @@ public final class UserCollections {
             change.commit();
             purge();
             return outcome;
+        });
+    }
+
+    /// Makes a change that may be repeated.
+    void change(Consumer<CollectionChange> make) {
+        var _ = exclusively(() -> commit(make));
+    }
+
+    private CollectionChange commit(Consumer<CollectionChange> make) {
+        CollectionChange change = new CollectionChange(this);
+        make.accept(change);
+        change.commit();
+        return change;
+    }
+
+    /// Runs something while nobody else changes anything, after finishing what an earlier owner left.
+    <T> T exclusively(Supplier<T> work) {
+        return locked(() -> {
+            if (!indexed()) {
+                buildIndex();
+            }
+            purge();
+            return work.get();
+        });
+    }
+
+    <T> T locked(Supplier<T> work) {
+        lock.writeLock().lock();
+        try {
+            return work.get();
         } finally {
             lock.writeLock().unlock();
         }
@@ -145,7 +200,7 @@ public final class UserCollections {
         try {
             long state = totals().state();
             T result = read.get();
-            if (state != ITEMS.in(store, user).state()) {
+            if (state != items().state()) {
                 throw CollectionChange.overtaken();
             }
             return result;
@@ -155,19 +210,13 @@ public final class UserCollections {
     }
 
     private boolean indexed() {
-        return totals().state() == ITEMS.in(store, user).state();
-    }
-
-    private void tidy() {
-        if (!indexed()) {
-            buildIndex();
-        }
-        purge();
+        Totals totals = totals();
+        return totals.hasLong() && totals.state() == items().state();
     }
 
     /// The totals come last, so an interrupted build begins again.
     private void buildIndex() {
-        VersionedRecords<StoredItem> items = ITEMS.in(store, user);
+        VersionedRecords<StoredItem> items = items();
         records(INDEX).remove(records(INDEX).keys(""));
         Map<String, String> writes = new HashMap<>();
         LongAdder bytes = new LongAdder();
@@ -180,7 +229,7 @@ public final class UserCollections {
                 writes.clear();
             }
         });
-        writes.putAll(TOTALS.putting("", new Totals(items.state(), items.state(), bytes.sum())));
+        writes.putAll(new Totals(items.state(), items.state(), bytes.sum(), true).writes());
         if (!items.commit(writes)) {
             throw CollectionChange.overtaken();
         }
@@ -191,14 +240,11 @@ public final class UserCollections {
         records(PURGING).get("").map(CollectionId::ofKey).ifPresent(id -> {
             Map<String, String> done = new HashMap<>(PURGING.removing(""));
             if (find(id).isEmpty()) {
-                int nameAt = CalendarRecords.endKey(id, 0).length();
-                records(BY_END)
-                        .entries(id.key(), id.key())
-                        .gather(Gatherers.windowFixed(BATCH))
+                new StoredCollection(this, id, CollectionSettings.defaults(id.type()))
+                        .rows()
+                        .gather(ItemBatches.of(row -> row.getValue().bytes()))
                         .forEach(rows -> {
-                            CollectionChange change = new CollectionChange(store, user, clock.instant());
-                            rows.forEach(row -> change.remove(id, row.getKey().substring(nameAt)));
-                            change.commit();
+                            var _ = commit(change -> rows.forEach(row -> change.remove(id, row.getKey())));
                         });
                 done.putAll(VERSIONS.removing(id.key()));
             }

@@ -1,7 +1,9 @@
 package org.posthouse.compliance;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
+import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.fulltext.FullText;
@@ -26,4 +28,8 @@ public interface ComplianceHost {
 
     /// Unix time.
     long seconds();
+
+    default UserCollections collections(String storedAs) {
+        return UserCollections.openStored(store(), storedAs, () -> Instant.ofEpochSecond(seconds()));
+    }
 }

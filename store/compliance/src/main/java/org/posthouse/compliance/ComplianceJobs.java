@@ -10,6 +10,7 @@ public final class ComplianceJobs {
     final HoldKeeper holds;
     final MailRemovals removals;
     private final RetentionSweep sweep;
+    private final DeletedItemSweep items;
     private final JobRunner runner;
 
     public ComplianceJobs(ComplianceHost host, JobRunner runner) {
@@ -17,6 +18,7 @@ public final class ComplianceJobs {
         this.holds = new HoldKeeper(host);
         this.removals = new MailRemovals(host);
         this.sweep = new RetentionSweep(host);
+        this.items = new DeletedItemSweep(host);
         this.runner = runner;
     }
 
@@ -24,6 +26,7 @@ public final class ComplianceJobs {
     public void tick() {
         runner.offer("holds", holds);
         runner.offer("retention", sweep);
+        runner.offer("deleted-items", items);
         runner.offer(REMOVALS, removals);
     }
 

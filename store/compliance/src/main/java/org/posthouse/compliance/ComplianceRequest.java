@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.posthouse.calendars.DeletedItems;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.mailstore.DeletedMail;
 import org.posthouse.mailstore.Usage;
 
 /// What an operation asks of a virtual server's owner. Each is bounded, and safe to repeat at the next owner.
@@ -19,6 +22,37 @@ public sealed interface ComplianceRequest<R> {
         public HoldsInForce run(ComplianceJobs jobs) throws IOException {
             jobs.holds.run();
             return new HoldsInForce(jobs.holds.usage());
+        }
+    }
+
+    /// @param preserved by stored name
+    record HeldVersions(Map<String, Usage> preserved) {}
+
+    /// Of events, tasks and contacts.
+    record CountHeldItems() implements ComplianceRequest<HeldVersions> {
+        @Override
+        public HeldVersions run(ComplianceJobs jobs) {
+            return new HeldVersions(jobs.holds.itemUsage());
+        }
+    }
+
+    record ListDeletedItems(String storedAs, DeletedMail.Filter filter, String from)
+            implements ComplianceRequest<DeletedItems.Page> {
+        @Override
+        public DeletedItems.Page run(ComplianceJobs jobs) {
+            UserCollections collections = jobs.host.collections(storedAs);
+            DeletedItems.Page page = new DeletedItems(collections).list(filter, from);
+            collections.confirm();
+            return page;
+        }
+    }
+
+    /// @param id the same for each repeat
+    record RestoreDeletedItems(String id, String storedAs, List<String> items, long quotaBytes)
+            implements ComplianceRequest<Integer> {
+        @Override
+        public Integer run(ComplianceJobs jobs) {
+            return new DeletedItems(jobs.host.collections(storedAs)).restore(id, items, quotaBytes);
         }
     }
 

@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.calendars.HeldItems;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
@@ -44,10 +46,10 @@ final class HoldKeeper implements BackgroundJob {
                 submit(LegalHold.TABLE.put(user, found).ifUnchanged(image.registry()));
             } else if (ended(image, user)
                     && submit(LegalHold.ENDS.put(user, LegalHold.ENDING).ifUnchanged(image.registry()))) {
-                set(user, false);
+                HeldItems.end(host.collections(user));
                 submit(LegalHold.TABLE.remove(user).ifUnchanged(image.registry()), LegalHold.ENDS.remove(user));
             } else {
-                set(user, true);
+                apply(user);
             }
         }
         return Duration.ZERO;
@@ -62,8 +64,9 @@ final class HoldKeeper implements BackgroundJob {
         return Stream.concat(
                         states.keys("").filter(user -> !LegalHolds.has(image, user)),
                         held(image)
-                                .filter(user ->
-                                        ended(image, user) || !states.get(user).equals(Optional.of(HeldMail.COMPLETE))))
+                                .filter(user -> ended(image, user)
+                                        || !states.get(user).equals(Optional.of(HeldMail.COMPLETE))
+                                        || !HeldItems.hasBegun(host.store(), user)))
                 .toList();
     }
 
@@ -81,14 +84,24 @@ final class HoldKeeper implements BackgroundJob {
         return host.submit(UpdateRegistry.of("", writes));
     }
 
-    private void set(String user, boolean held) {
-        Action.Done _ = host.store().execute(CommandId.NONE, new Action.SetHold(user, held), Records.DEADLINE);
+    private void apply(String user) {
+        Action.Done _ = host.store().execute(CommandId.NONE, new Action.SetHold(user, true), Records.DEADLINE);
+        if (!HeldItems.hasBegun(host.store(), user)) {
+            HeldItems.begin(host.collections(user));
+        }
     }
 
-    /// What is preserved, by stored name.
+    /// The preserved mail, by stored name.
     Map<String, Usage> usage() {
-        return states.keys("")
-                .collect(Collectors.toMap(
-                        user -> user, user -> host.store().users().usage(HeldMail.account(user))));
+        return byUser(user -> host.store().users().usage(HeldMail.account(user)));
+    }
+
+    /// The same for events, tasks and contacts.
+    Map<String, Usage> itemUsage() {
+        return byUser(user -> HeldItems.usage(host.store(), user));
+    }
+
+    private Map<String, Usage> byUser(Function<String, Usage> usage) {
+        return states.keys("").collect(Collectors.toMap(user -> user, usage));
     }
 }

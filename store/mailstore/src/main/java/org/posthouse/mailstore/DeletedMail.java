@@ -34,7 +34,7 @@ public record DeletedMail(UserMail mail) {
     public record Filter(String folder, long sinceSeconds, String words, Set<String> ids) {
         public static final Filter ALL = new Filter("", 0, "", Set.of());
 
-        private boolean matches(Message message) {
+        public boolean matches(Message message) {
             return (ids.isEmpty() || ids.contains(message.id()))
                     && (folder.isEmpty()
                             || folded(message.folder() + "/")

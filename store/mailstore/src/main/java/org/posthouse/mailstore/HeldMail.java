@@ -28,6 +28,11 @@ public final class HeldMail {
         return PREFIX + user.replace('@', '=');
     }
 
+    /// Whether a table of memos is that of such an account.
+    public static boolean isTable(String table) {
+        return Memos.userOf(table).filter(HeldMail::isAccount).isPresent();
+    }
+
     public static boolean isAccount(String name) {
         return name.startsWith(PREFIX) && name.indexOf('@') < 0;
     }

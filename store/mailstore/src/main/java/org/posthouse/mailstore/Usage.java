@@ -1,4 +1,4 @@
 package org.posthouse.mailstore;
 
-/// What a user has stored in all mailboxes.
+/// What a user has stored in all mailboxes; see [UserData#usage].
 public record Usage(long messages, long bytes) {}

@@ -1,25 +1,38 @@
 package org.posthouse.mailstore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.mailstore.index.DeletedRow;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.records.RecordCodec;
+import org.posthouse.mailstore.records.RecordKind;
+import org.posthouse.mailstore.records.RecordLifetime;
 
 /// What a store has of a user besides mailboxes.
 public class UserData {
+    /// Under the empty key, the bytes of a user's records that count towards the quota: events, tasks and contacts.
+    public static final RecordKind<Long> RECORD_BYTES =
+            RecordKind.ofUser("record-bytes", RecordCodec.NUMBER, RecordLifetime.STORE);
+
     private final StoreSource source;
 
     public UserData(StoreSource source) {
         this.source = source;
     }
 
-    /// What a user has stored.
+    /// What a user has stored. The bytes are those that count towards the quota, so they include [#RECORD_BYTES].
     public Usage usage(String user) {
-        byte[] key = Keys.user(source.stored(user));
-        byte[] value = source.read(index -> index.get(key));
-        Rows.UserRow row = value == null ? Rows.UserRow.NONE : Rows.UserRow.decode(value);
-        return new Usage(row.messages(), row.bytes());
+        String stored = source.stored(user);
+        return source.read(index -> {
+            byte[] value = index.get(Keys.user(stored));
+            Rows.UserRow row = value == null ? Rows.UserRow.NONE : Rows.UserRow.decode(value);
+            byte[] more = index.get(Keys.named(Keys.MEMO, Memos.userTable(stored), RECORD_BYTES.storedKey("")));
+            return new Usage(
+                    row.messages(), row.bytes() + (more == null ? 0 : Long.parseLong(new String(more, UTF_8))));
+        });
     }
 
     /// Names a user subscribed to, sorted, whether or not such mailboxes exist.

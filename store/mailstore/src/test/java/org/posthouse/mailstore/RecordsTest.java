@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.mailstore.StoreFixture.USER;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.records.VersionedKind;
 import org.posthouse.mailstore.records.VersionedRecords;
 
@@ -59,6 +62,22 @@ class RecordsTest {
             assertThat(CARDS.in(at.store, USER).keys()).containsExactly("a");
             assertThat(CARDS.in(at.store, USER).version("a")).isEqualTo(version);
         }
+    }
+
+    @Test
+    void aPageEndsAfterAMegabyteAndReadersGoOnBehindIt() throws IOException {
+        var kind = RecordKind.ofUser("big/", RecordCodec.TEXT, RecordLifetime.PERMANENT);
+        Records<String> records = kind.in(at.store, USER);
+        List<String> keys = List.of("a", "b", "c", "d", "e");
+        keys.forEach(key -> records.put(key, key.repeat(600_000)));
+        List<String> remote = new ArrayList<>();
+
+        kind.forEach(UserMail.local(at.store, USER), "", (key, _) -> remote.add(key));
+
+        assertThat(at.store.memos().page(records.table(), "big/", "big/", Records.PAGE))
+                .hasSize(2);
+        assertThat(records.keys("")).containsExactlyElementsOf(keys);
+        assertThat(remote).isEqualTo(keys);
     }
 
     @Test

@@ -127,6 +127,8 @@ public final class HoldOperations {
     /// @param state `held`, `released`, or `unknown` if its virtual server did not answer
     /// @param endsSeconds 0 unless it is released
     /// @param messages that were deleted and are preserved
+    /// @param bytes of those, and of the items
+    /// @param items preserved versions of events, tasks and contacts
     record HeldUser(
             String user,
             String storedAs,
@@ -137,7 +139,8 @@ public final class HoldOperations {
             long sinceSeconds,
             long endsSeconds,
             long messages,
-            long bytes) {}
+            long bytes,
+            long items) {}
 
     @Op(name = "hold list", needs = MANAGE_HOLDS, help = "List the holds, and how much deleted mail each preserves.")
     record ListAll() implements OperationRequest<List<HeldUser>> {
@@ -150,20 +153,31 @@ public final class HoldOperations {
                     .filter(user -> LegalHolds.has(image, user.storedAs()))
                     .toList();
             Map<String, Usage> preserved = new HashMap<>();
+            Map<String, Usage> items = new HashMap<>();
             try {
-                client.forEach(
-                        ComplianceClient.servers(users.stream()), server -> preserved.putAll(apply(client, server)));
+                client.forEach(ComplianceClient.servers(users.stream()), server -> {
+                    preserved.putAll(apply(client, server));
+                    if (image.featureLevel() >= ClusterImage.SCHEDULING_LEVEL) {
+                        var count = new ComplianceRequest.CountHeldItems();
+                        items.putAll(client.ask(server, count, ComplianceRequest.HeldVersions.class)
+                                .preserved());
+                    }
+                });
             } catch (IOException e) {
                 call.incomplete("incomplete result: " + e.getMessage());
             }
-            return users.stream().map(user -> row(image, user, preserved)).toList();
+            return users.stream()
+                    .map(user -> row(image, user, preserved, items))
+                    .toList();
         }
 
-        private static HeldUser row(ClusterImage image, User user, Map<String, Usage> preserved) {
+        private static HeldUser row(
+                ClusterImage image, User user, Map<String, Usage> preserved, Map<String, Usage> items) {
             String key = user.storedAs();
             LegalHold hold = LegalHold.TABLE.get(image, key).orElseThrow();
             Optional<Long> end = LegalHold.ENDS.get(image, key);
             Usage usage = preserved.getOrDefault(key, new Usage(0, 0));
+            Usage versions = items.getOrDefault(key, new Usage(0, 0));
             return new HeldUser(
                     user.address(),
                     key,
@@ -174,7 +188,8 @@ public final class HoldOperations {
                     hold.sinceSeconds(),
                     end.orElse(0L),
                     usage.messages(),
-                    usage.bytes());
+                    usage.bytes() + versions.bytes(),
+                    versions.messages());
         }
 
         @Override
@@ -185,7 +200,9 @@ public final class HoldOperations {
                     one.removed ? one.storedAs + " (removed)" : one.user,
                     one.endsSeconds > 0 ? "ends " + QuarantineText.time(one.endsSeconds) : one.state,
                     QuarantineText.time(one.sinceSeconds),
-                    QuarantineText.messages(one.messages) + ", " + BackupResult.size(one.bytes),
+                    QuarantineText.messages(one.messages)
+                            + (one.items == 0 ? "" : ", " + one.items + (one.items == 1 ? " item" : " items")) + ", "
+                            + BackupResult.size(one.bytes),
                     one.reason));
             return holds.isEmpty() ? "Nobody is on legal hold." : table;
         }

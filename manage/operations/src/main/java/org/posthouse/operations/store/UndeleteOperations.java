@@ -7,13 +7,18 @@ import static org.posthouse.operations.Op.Trait.CHANGE;
 import static org.posthouse.operations.Op.Trait.TASK;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.DeletedMail;
 import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.UserData;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Failures;
@@ -30,10 +35,10 @@ import org.posthouse.services.text.Since;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
 
-/// `posthouse undelete`: mail that users deleted recently.
+/// `posthouse undelete`: mail, events and contacts that users deleted recently.
 @Topic(
         name = "undelete",
-        help = "Bring back mail and folders that a user deleted (kept for undelete-days, 14 by default).",
+        help = "Bring back deleted mail, folders, events and contacts (kept for undelete-days, 14 by default).",
         footer = {
             "%nExample:",
             "  posthouse undelete list ann",
@@ -64,7 +69,8 @@ public final class UndeleteOperations {
             return new DeletedMail.Filter(folder, since.orElse(0L), words.strip(), Set.copyOf(ids));
         }
 
-        Account account(ClusterControl control) throws IOException {
+        Account account(Invocation call) throws IOException {
+            ClusterControl control = call.control();
             ClusterImage image = control.image();
             String[] parts = user.split(":", 2);
             if (parts.length == 2 && Mailbox.communal(parts[0])) {
@@ -75,18 +81,28 @@ public final class UndeleteOperations {
                 String server = ClusterControl.virtualServer(control.status(), parts[1])
                         .path("name")
                         .asText();
-                return new Account(new DeletedMail(TransferClient.of(control, server, parts[0])), 0);
+                return new Account(new DeletedMail(TransferClient.of(control, server, parts[0])), Optional.empty(), 0);
             }
             String address = Accounts.address(image, user);
             control.requireAccount(address);
             User known = Accounts.existing(image, address);
-            return new Account(new DeletedMail(TransferClient.of(control, known)), known.quotaBytes());
+            Optional<DeletedItemsClient> items = image.featureLevel() < ClusterImage.SCHEDULING_LEVEL
+                    ? Optional.empty()
+                    : Optional.of(new DeletedItemsClient(new ComplianceClient(call), known));
+            return new Account(new DeletedMail(TransferClient.of(control, known)), items, known.quotaBytes());
         }
     }
 
-    private record Account(DeletedMail mail, long quotaBytes) {}
+    private record Account(DeletedMail mail, Optional<DeletedItemsClient> items, long quotaBytes) {
+        /// What events and contacts leave of the quota; the store counts only mail against it.
+        long mailQuotaBytes() throws IOException {
+            long[] left = {quotaBytes};
+            UserData.RECORD_BYTES.forEach(mail.mail(), "", (_, bytes) -> left[0] -= bytes);
+            return quotaBytes == 0 ? 0 : Math.max(1, left[0]);
+        }
+    }
 
-    @Op(name = "undelete list", needs = READ_MAIL, help = "List deleted mail, the latest first.")
+    @Op(name = "undelete list", needs = READ_MAIL, help = "List deleted mail, events and contacts, the latest first.")
     record ListAll(
             Which which,
 
@@ -99,7 +115,16 @@ public final class UndeleteOperations {
         @Override
         public List<DeletedMail.Message> run(Invocation call) throws IOException {
             Failures.requireMax(max, LISTED_MAX);
-            return which.account(call.control()).mail().list(which.filter(words), max);
+            Account account = which.account(call);
+            List<DeletedMail.Message> all = new ArrayList<>(account.mail().list(which.filter(words), max));
+            if (account.items().isPresent()) {
+                all.addAll(account.items().get().list(which.filter(words), max));
+            }
+            return all.stream()
+                    .sorted(Comparator.comparingLong(DeletedMail.Message::deletedSeconds)
+                            .reversed())
+                    .limit(max)
+                    .toList();
         }
 
         @Override
@@ -121,7 +146,7 @@ public final class UndeleteOperations {
             name = "undelete restore",
             needs = MANAGE_PEOPLE,
             is = {CHANGE, TASK},
-            help = "Put deleted mail back, with its flags and dates.")
+            help = "Put deleted mail back, with its flags and dates, and deleted events and contacts.")
     record Restore(
             Which which,
 
@@ -135,7 +160,7 @@ public final class UndeleteOperations {
                     value = "--into FOLDER",
                     kind = PLAIN,
                     needs = READ_MAIL,
-                    help = "Default: the folders that it was in.")
+                    help = "For mail. Default: the folders that it was in.")
             Optional<String> into,
 
             @Arg(value = "--ignore-quota", help = "Even if the user is then over quota.")
@@ -146,13 +171,27 @@ public final class UndeleteOperations {
             if (!all && which.filter(words).equals(DeletedMail.Filter.ALL)) {
                 throw new UsageException("say which: --folder, --since, --words, --id or --all");
             }
-            Account account = which.account(call.control());
-            long restored = account.mail()
-                    .restore(which.filter(words), into.orElse(""), ignoreQuota ? 0 : account.quotaBytes());
-            if (restored == 0) {
-                throw Failures.notFound("no deleted mail matches; see 'posthouse undelete list'");
+            Account account = which.account(call);
+            long messages = account.mail()
+                    .restore(which.filter(words), into.orElse(""), ignoreQuota ? 0 : account.mailQuotaBytes());
+            DeletedItemsClient.Outcome items = account.items().isEmpty()
+                    ? DeletedItemsClient.Outcome.NONE
+                    : account.items().get().restore(which.filter(words), ignoreQuota ? 0 : account.quotaBytes());
+            long left = items.matched() - items.restored();
+            String skipped = count(left, "item") + " skipped: the calendar or address book has the same UID again";
+            if (messages + items.restored() == 0) {
+                throw left > 0
+                        ? Failures.refused(skipped)
+                        : Failures.notFound("no deleted mail matches; see 'posthouse undelete list'");
             }
-            return new Done(restored + (restored == 1 ? " message" : " messages") + " restored");
+            String restored = Stream.of(count(messages, "message"), count(items.restored(), "calendar or contact item"))
+                    .filter(text -> !text.startsWith("0"))
+                    .collect(Collectors.joining(" and "));
+            return new Done(restored + " restored" + (left > 0 ? "; " + skipped : ""));
+        }
+
+        private static String count(long number, String noun) {
+            return number + " " + noun + (number == 1 ? "" : "s");
         }
     }
 }

@@ -60,8 +60,13 @@ public final class RecordKind<T> {
     }
 
     public Records<T> in(MailStore store, String user) {
+        return inTable(store, store.memos().tableOf(user));
+    }
+
+    /// The same for a caller that has the user's table already.
+    public Records<T> inTable(MailStore store, String userTable) {
         requirePerUser();
-        return new Records<>(store, store.memos().tableOf(user), this);
+        return new Records<>(store, userTable, this);
     }
 
     /// Reads a user's records whose keys have a prefix, in key order, from any process.

@@ -42,10 +42,18 @@ public final class VersionedKind<T> {
 
     /// One record, outside any transaction.
     public Optional<T> find(MailStore store, String user, String key) {
-        return rows.in(store, user).get(key).map(VersionedRecords.Row::value);
+        return findInTable(store, store.memos().tableOf(user), key);
+    }
+
+    public Optional<T> findInTable(MailStore store, String userTable, String key) {
+        return rows.inTable(store, userTable).get(key).map(VersionedRecords.Row::value);
     }
 
     public VersionedRecords<T> in(MailStore store, String user) {
-        return new VersionedRecords<>(this, store, user);
+        return inTable(store, store.memos().tableOf(user));
+    }
+
+    public VersionedRecords<T> inTable(MailStore store, String userTable) {
+        return new VersionedRecords<>(this, store, userTable);
     }
 }

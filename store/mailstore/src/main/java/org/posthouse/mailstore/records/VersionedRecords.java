@@ -62,11 +62,11 @@ public final class VersionedRecords<T> {
         }
     }
 
-    VersionedRecords(VersionedKind<T> kind, MailStore store, String user) {
+    VersionedRecords(VersionedKind<T> kind, MailStore store, String table) {
         this.kind = kind;
-        rows = kind.rows.in(store, user);
-        log = kind.log.in(store, user);
-        head = kind.head.in(store, user);
+        rows = kind.rows.inTable(store, table);
+        log = kind.log.inTable(store, table);
+        head = kind.head.inTable(store, table);
         headRead = head.get("").orElse("");
         base = Head.parse(headRead);
         state = base.state;

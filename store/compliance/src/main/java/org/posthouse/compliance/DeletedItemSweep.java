@@ -1,0 +1,44 @@
+package org.posthouse.compliance;
+
+import java.time.Duration;
+import org.posthouse.calendars.DeletedItems;
+import org.posthouse.calendars.HeldItems;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.jobs.BackgroundJob;
+import org.posthouse.mailstore.Retention;
+
+/// Forgets deleted events, tasks and contacts by the settings of deleted mail. It visits only users who have some.
+final class DeletedItemSweep implements BackgroundJob {
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+    private static final int BATCHES_MAX = 100;
+
+    private final ComplianceHost host;
+
+    DeletedItemSweep(ComplianceHost host) {
+        this.host = host;
+    }
+
+    @Override
+    public Duration run() {
+        ClusterImage image = host.image();
+        Retention retention = new Retention(
+                Duration.ofDays(image.settings().get(MailSettings.UNDELETE_DAYS)),
+                (long) image.settings().get(MailSettings.UNDELETE_GIGABYTES) << 30,
+                0);
+        int batches = 0;
+        for (String user : DeletedItems.users(host.store())) {
+            boolean awaitsHold = LegalHolds.has(image, user) && !HeldItems.hasBegun(host.store(), user);
+            if (!awaitsHold && !host.store().numbers().hasLeft(user)) {
+                DeletedItems deleted = new DeletedItems(host.collections(user));
+                while (deleted.expire(retention)) {
+                    if (++batches == BATCHES_MAX) {
+                        return Duration.ZERO;
+                    }
+                }
+            }
+        }
+        return PAUSE;
+    }
+}
