@@ -5,17 +5,21 @@ import {downloadUrl} from './body.js';
 import {h, icon, nameOf, toast} from './dom.js';
 import {formatPeriod, formatTime, formatWeekdays} from './event-time.js';
 import {needFolder} from './folders.js';
-import {call, ownAccount, request, served} from './jmap.js';
+import {Refusal, call, ownAccount, request, served} from './jmap.js';
+import {quietly} from './push.js';
+import {link} from './route.js';
+import {loadWords} from './sections.js';
 import {knows, locale, t} from './words.js';
 
 /** @typedef {import('./message.js').Message} Message */
 /** @typedef {import('./message.js').Person} Person */
-/** @typedef {Person & {id: string}} Identity */
+/** @typedef {Person & {id: string, isDelegated?: boolean}} Identity */
 
 /**
  * @typedef {object} CalendarEvent As Invitation.java writes it.
  * @property {'invitation' | 'update' | 'cancellation' | 'reply' | 'proposal' | 'event'} kind
  * @property {string} blobId
+ * @property {string} [text] as iCalendar; an owner of the last release leaves it out
  * @property {boolean} canBeAnswered
  * @property {boolean} isOccurrence whether it is about one date of a series
  * @property {string} [summary]
@@ -30,14 +34,18 @@ import {knows, locale, t} from './words.js';
  * @property {(Person & {status: string})[]} attendees
  */
 
+/** @typedef {Awaited<ReturnType<typeof import('./calendar/invitations.js').lookUp>>} Entry */
+
+const CONFLICTS_SHOWN = 5;
+
 /** The message gets the answer as a keyword, such as $accepted. */
 const ANSWERS = ['accepted', 'tentative', 'declined'];
 
 /** @type {(a?: Person, b?: Person) => boolean} */
 const same = (a, b) => Boolean(a?.email) && a?.email?.toLowerCase() === b?.email?.toLowerCase();
 
-/** @param {CalendarEvent} event */
-function repetition({repeats, isOccurrence}) {
+/** @param {Pick<CalendarEvent, 'repeats' | 'isOccurrence'>} event */
+export function repetition({repeats, isOccurrence}) {
   if (!repeats) return isOccurrence && t('event.occurrence');
   const {frequency, interval, days, count, until} = repeats;
   const rule = knows(`event.${frequency}`) ? t(`event.${frequency}`, {count: interval}) : t('event.repeats');
@@ -95,6 +103,19 @@ async function sendReply(email, event, identity, answer) {
     if (failure.problem?.type !== 'unanswered') await call(ownAccount(), ['Email/set', {destroy: [emailId]}]);
     throw failure;
   });
+}
+
+/**
+ * The server replies when the answer goes into the calendar. Where it does not, the page writes the reply.
+ * @param {Message} email
+ * @param {CalendarEvent} event
+ * @param {Identity} identity
+ * @param {string} answer
+ * @param {Entry} [entry]
+ */
+async function giveAnswer(email, event, identity, answer, entry) {
+  const isSent = !identity.isDelegated && await entry?.answer(identity.email ?? '', answer);
+  if (!isSent) await sendReply(email, event, identity, answer);
   const marks = Object.fromEntries(ANSWERS.map(each => [`keywords/$${each}`, each === answer || null]));
   // A shared folder may not allow it, and the reply has left either way.
   await call(email.accountId, ['Email/set', {update: {[email.id]: marks}}]).catch(() => {});
@@ -107,7 +128,7 @@ async function sendReply(email, event, identity, answer) {
  * @returns {Promise<Identity | undefined>}
  */
 async function identityFor(email, event) {
-  /** @type {(Identity & {isDelegated?: boolean})[]} */
+  /** @type {Identity[]} */
   const all = await identities();
   const isOwn = email.accountId === ownAccount();
   const own = all.filter(each => !each.isDelegated);
@@ -119,8 +140,9 @@ async function identityFor(email, event) {
 /**
  * @param {Message} email
  * @param {CalendarEvent} event
+ * @param {Promise<Entry | undefined>} looked
  */
-async function answerButtons(email, event) {
+async function answerButtons(email, event, looked) {
   const identity = await identityFor(email, event);
   if (!identity) return [];
   const buttons = ANSWERS.map(answer => h('button', {
@@ -128,13 +150,67 @@ async function answerButtons(email, event) {
     async onclick(/** @type {{currentTarget: HTMLElement}} */ {currentTarget: pressed}) {
       if (group.ariaBusy || pressed.ariaPressed === 'true') return;
       group.ariaBusy = 'true';
-      await sendReply(email, event, identity, answer).finally(() => group.ariaBusy = null);
+      try {
+        const entry = await looked;
+        if (entry?.isOutdated) return;
+        await giveAnswer(email, event, identity, answer, entry);
+      } finally {
+        group.ariaBusy = null;
+      }
       buttons.forEach(button => button.ariaPressed = `${button === pressed}`);
       toast(t('event.replied', {name: nameOf(event.organizer)}));
     },
   }, icon('check'), t(`event.answer.${answer}`)));
   const group = h('div.event-answers', {role: 'group', 'aria-label': t('event.answer')}, buttons);
+  looked.then(entry => {
+    group.hidden = entry?.isOutdated;
+    if (entry?.status) buttons.forEach((button, i) => button.ariaPressed = `${ANSWERS[i] === entry.status}`);
+  });
   return group;
+}
+
+/**
+ * Undefined for others' mail, and while there is no calendar.
+ * @param {Message} email
+ * @param {CalendarEvent} event
+ */
+async function lookInCalendar(email, {text, kind, start, end}) {
+  if (!text || email.accountId !== ownAccount() || kind === 'reply' || kind === 'proposal') return undefined;
+  try {
+    const [{lookUp}] = await Promise.all([import('./calendar/invitations.js'), loadWords('calendar')]);
+    return await lookUp(text, start ? {start, end: end ?? start} : undefined);
+  } catch (failure) {
+    if (!(failure instanceof Refusal)) console.warn(failure);
+    return undefined;
+  }
+}
+
+/**
+ * @param {CalendarEvent} event
+ * @param {Entry} entry
+ */
+async function calendarNotes({kind, start}, entry) {
+  /** @type {(label: string, act: () => Promise<unknown>, done: string) => HTMLElement} */
+  const button = (label, act, done) => h('button', {async onclick(/** @type {{currentTarget: any}} */ {currentTarget: pressed}) {
+    pressed.disabled = true;
+    await act().finally(() => pressed.disabled = false);
+    pressed.replaceWith(h('p', {role: 'status'}, done));
+  }}, label);
+  if (kind === 'cancellation') {
+    return entry.isRemovable ? [button(t('calendar.card.remove'), entry.remove, t('calendar.card.removed'))] : [];
+  }
+  if (entry.isOutdated) return [h('p.event-conflicts', t('calendar.card.outdated'))];
+  if (!start) return [];
+  const conflicts = await entry.conflicts();
+  const date = formatTime('sv-SE', start, {dateStyle: 'short'});
+  return [
+    conflicts.length ? h('p.event-conflicts', t('calendar.card.conflicts', {count: conflicts.length}))
+      : h('p', t('calendar.card.free')),
+    h('ul', conflicts.slice(0, CONFLICTS_SHOWN).map(each =>
+      h('li', h('bdi', each.title), ' ', h('small', formatPeriod(locale, each.start, each.end))))),
+    h('p', h('a', {href: link({section: 'calendar', view: 'day', date})}, t('calendar.card.show'))),
+    ...kind === 'event' && !entry.isFiled ? [button(t('calendar.card.add'), entry.add, t('calendar.card.added'))] : [],
+  ];
 }
 
 /**
@@ -148,6 +224,14 @@ export async function eventCard(email, event) {
   const who = people(event);
   const note = event.comment ?? (email.view.isHtml || email.view.text?.trim() ? '' : event.description);
   const isLink = location && /^https:\/\/[a-z\d.-]+(\/\S*)?$/i.test(location);
+  const looked = lookInCalendar(email, event);
+  const notes = h('div.event-calendar', {hidden: true});
+  // The message does not wait for the calendar.
+  quietly(looked.then(async entry => {
+    const found = entry ? await calendarNotes(event, entry) : [];
+    notes.append(row('calendar', found));
+    notes.hidden = !found.length;
+  }));
   const file = {blobId: event.blobId, name: 'event.ics', type: 'text/calendar'};
   return h('div.event', {role: 'group', 'aria-label': t(`event.kind.${event.kind}`), 'data-kind': event.kind},
     h('div.event-head',
@@ -161,6 +245,7 @@ export async function eventCard(email, event) {
     location && row('place', isLink ? h('a', {href: location, target: '_blank', rel: 'noopener noreferrer'}, location)
       : h('bdi', location)),
     who.length && row('public', who),
+    notes,
     note && h('p.lines', note),
-    event.canBeAnswered && !email.isAttached && await answerButtons(email, event));
+    event.canBeAnswered && !email.isAttached && await answerButtons(email, event, looked));
 }

@@ -96,23 +96,32 @@ function signInAgain() {
  */
 export async function request(url, {body, method = body ? 'POST' : 'GET', reads = !body, anonymous} = {}) {
   const file = body instanceof Blob;
-  const headers = {
-    ...body && {'Content-Type': file ? body.type || 'application/octet-stream' : 'application/json'},
-    ...!reads && {'Idempotency-Key': crypto.randomUUID()},
-  };
+  const {status, json} = await exchange(url, {
+    method,
+    headers: body && {'Content-Type': file ? body.type || 'application/octet-stream' : 'application/json'},
+    body: file ? body : JSON.stringify(body),
+  }, {reads, anonymous});
+  if (status < 300) return json;
+  throw new Refusal({type: status, ...json, status});
+}
+
+/**
+ * The same for any request and answer. Unless `patient`, it does not wait for a server that is away.
+ * @param {string} url
+ * @param {RequestInit} init
+ * @param {{reads: boolean, anonymous?: boolean, patient?: boolean}} options
+ * @returns {Promise<{status: number, json: any, text: string, headers: Headers}>}
+ */
+export async function exchange(url, init, {reads, anonymous, patient = true}) {
+  const headers = {...init.headers, ...!reads && {'Idempotency-Key': crypto.randomUUID()}};
   const begun = Date.now();
   let notice;
   try {
     for (let pause = 100; reads || Date.now() - begun < REPEAT_MILLIS_MAX; pause = Math.min(2 * pause, 3000)) {
-      const {status, json} = await attempt(url, {
-        method,
-        headers,
-        body: file ? body : JSON.stringify(body),
-        signal: file ? null : AbortSignal.timeout(ANSWER_MILLIS_MAX),
-      });
-      if (status < 300) return json;
-      if (status === 401 && !anonymous) await signInAgain();
-      else if (!PASSING.includes(status)) throw new Refusal({type: status, ...json, status});
+      const signal = init.body instanceof Blob ? null : AbortSignal.timeout(ANSWER_MILLIS_MAX);
+      const answer = await attempt(url, {...init, headers, signal});
+      if (answer.status === 401 && !anonymous) await signInAgain();
+      else if (!patient || !PASSING.includes(answer.status)) return answer;
       else if (Date.now() - begun > UNNOTICED_MILLIS && !notice?.isConnected) notice = toast(t('reconnecting'));
       await new Promise(resolve => setTimeout(resolve, pause));
     }
@@ -125,8 +134,8 @@ export async function request(url, {body, method = body ? 'POST' : 'GET', reads 
 async function attempt(url, options) {
   try {
     const response = await fetch(url, options);
-    const text = await response.text();
-    return {status: response.status, json: /json/.test(response.headers.get('Content-Type')) ? JSON.parse(text) : {}};
+    const [{status, headers}, text] = [response, await response.text()];
+    return {status, headers, text, json: /json/.test(headers.get('Content-Type')) ? JSON.parse(text) : {}};
   } catch {
     return {status: 503};
   }

@@ -89,6 +89,15 @@ export async function stopNotices() {
   await caches.delete('posthouse.mail.notices');
 }
 
+/**
+ * Tells a reader who has notifications on and is looking elsewhere.
+ * @param {string} title
+ * @param {NotificationOptions} options whose data is the place that a click leads to
+ */
+export function notify(title, options) {
+  if (wanted() && !document.hasFocus()) registration?.showNotification(title, {icon: watch().icon, ...options});
+}
+
 export function noticesCard() {
   const problem = h('p.problem', {role: 'alert'});
   /** @param {{target: HTMLInputElement}} event */

@@ -10,6 +10,8 @@ export {run};
 export {showSection} from './sections.js';
 export {showSettings} from './settings.js';
 
+const REMINDERS_MILLIS = 2000;
+
 export function startRest(app, reading) {
   startReading(reading);
   startKeys(run);
@@ -18,4 +20,5 @@ export function startRest(app, reading) {
   startNotices();
   // Now, because the file may be gone after an upgrade, when this tab's session ends.
   import('./sign-in.js');
+  setTimeout(() => import('./calendar/reminders.js').then(module => module.startReminders(), console.warn), REMINDERS_MILLIS);
 }

@@ -92,11 +92,13 @@ worker.addEventListener('push', (/** @type {any} */ event) => inTurn(event, asyn
 }));
 
 worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
-  const thread = event.notification.data;
+  // New mail has its thread, and a reminder its place.
+  const {data} = event.notification;
+  const place = data?.section ? data : {thread: data};
   event.notification.close();
   event.waitUntil(pages().then(([page]) => {
-    if (!page) return worker.clients.openWindow(`${HOME}#${new URLSearchParams(thread ? {thread} : {})}`);
-    page.postMessage({thread});
+    if (!page) return worker.clients.openWindow(`${HOME}#${data?.section ?? new URLSearchParams(data ? place : {})}`);
+    page.postMessage(place);
     return page.focus();
   }));
 });

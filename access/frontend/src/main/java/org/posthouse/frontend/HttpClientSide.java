@@ -244,7 +244,8 @@ final class HttpClientSide {
     void send(HttpRefusal refusal) throws IOException {
         HttpResponse head = new BasicHttpResponse(refusal.status());
         if (refusal.status() == 401) {
-            WebCredentials.challenges(request.containsHeader(WebCredentials.FETCH_SITE), isDav())
+            boolean davClient = isDav() && !request.containsHeader(WebCredentials.REQUESTED_WITH);
+            WebCredentials.challenges(request.containsHeader(WebCredentials.FETCH_SITE), davClient)
                     .forEach(challenge -> head.addHeader("WWW-Authenticate", challenge));
         } else if (refusal.status() == 426) {
             head.setHeader("Sec-WebSocket-Version", WebSocket.VERSION);

@@ -18,6 +18,9 @@ public sealed interface WebCredentials {
     /// A header that browsers send, and that no page can set.
     String FETCH_SITE = "Sec-Fetch-Site";
 
+    /// Webmail's DAV requests have it, and Thunderbird's do not.
+    String REQUESTED_WITH = "X-Requested-With";
+
     /// Basic (RFC 7617) or Bearer (RFC 6750).
     record Authorization(Credentials credentials) implements WebCredentials {
         /// Whether it is a token, which no browser sends by itself.

@@ -59,10 +59,12 @@ public final class WebmailPages implements HttpService {
 
     /// With Trusted Types, the browser refuses `innerHTML` and its like, except for lit-html's own static templates
     /// and for what DOMPurify has cleaned. Formatted text needs `style` attributes, and shows pictures that are not
-    /// uploaded yet. The policy `worker` gives only the address of the service worker.
+    /// uploaded yet. The policy `worker` gives only the address of the service worker, and `xml` lets the
+    /// calendar parse WebDAV's answers.
     private static final String POLICY = "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self';"
             + " style-src-attr 'unsafe-inline'; img-src 'self' blob: data:;"
-            + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html dompurify worker";
+            + " frame-ancestors 'none'; require-trusted-types-for 'script';"
+            + " trusted-types lit-html dompurify worker xml";
 
     record Content(String type, byte[] plain, byte[] compressed) {
         static Content of(String type, byte[] plain) throws IOException {

@@ -28,6 +28,15 @@ class DavHttpTest {
     }
 
     @Test
+    void webmailIsNotAskedForAPassword() {
+        var refused = client.only("Sec-Fetch-Site", "same-origin")
+                .with("X-Requested-With", "XMLHttpRequest")
+                .dav("PROPFIND", calendar, "");
+        assertThat(refused.statusCode()).isEqualTo(401);
+        assertThat(refused.headers().allValues("WWW-Authenticate")).noneMatch(each -> each.startsWith("Basic"));
+    }
+
+    @Test
     void answersWithoutABodyKeepTheConnection() throws IOException {
         try (DavClient dav = new DavClient(WEB.uri(""), client.user(), FixtureCluster.PASSWORD)) {
             String path = calendar + "a;b+c%2F%25.ics";

@@ -64,11 +64,15 @@ final class MailTab implements AutoCloseable {
 
     /// Returns when the inbox shows and all scripts have started.
     static MailTab open(String user) throws IOException {
+        return open(user, "en-GB", "UTC");
+    }
+
+    static MailTab open(String user, String locale, String zone) throws IOException {
         BrowserContext context = browser()
                 .newContext(new Browser.NewContextOptions()
                         .setBaseURL(FIXTURE.uri("/").toString())
-                        .setLocale("en-GB")
-                        .setTimezoneId("UTC")
+                        .setLocale(locale)
+                        .setTimezoneId(zone)
                         .setViewportSize(DESK_WIDTH, HEIGHT));
         context.setDefaultTimeout((double) PATIENCE_MILLIS);
         String[] cookie = FIXTURE.signIn(user).split("=", 2);

@@ -120,7 +120,7 @@ public final class Invitation {
     }
 
     private void describe() {
-        json.put("kind", kind()).put("canBeAnswered", canBeAnswered());
+        json.put("kind", kind()).put("canBeAnswered", canBeAnswered()).put("text", calendar.text());
         json.put("isOccurrence", event.first("RECURRENCE-ID").isPresent());
         for (String name : List.of("summary", "location", "description", "comment")) {
             event.first(name.toUpperCase(Locale.ROOT))

@@ -1,0 +1,208 @@
+// @ts-check
+// Reads occurrences, which the server expands, and stores edits (RFC 4791).
+import {Refusal} from '../jmap.js';
+import {quietly} from '../push.js';
+import {t} from '../words.js';
+import {loadCalendars} from './calendars.js';
+import {CALENDAR_TYPE, dav, escaped, refusedWith, report} from './dav.js';
+import {Item, all, attendeesOf, first, organizerOf, parts, says, value} from './item.js';
+import {FixedRule, editAll, editOne, hasEarlier, removeOne, ruleOf, split} from './series.js';
+import {DAY, compact, instantOf} from './times.js';
+
+/** @typedef {import('./calendars.js').Calendar} Calendar */
+/** @typedef {import('./item.js').Component} Component */
+/** @typedef {import('./series.js').Edit} Edit */
+/** @typedef {import('./series.js').Scope} Scope */
+/** @typedef {import('./series.js').Chosen & {calendar: Calendar, href: string, etag: string, event: Component}} Occurrence */
+
+const TRIES_MAX = 3;
+
+/** @param {string} key */
+export const refuse = key => new Refusal({detail: t(key)});
+
+/** Dates and local times are up to a day from UTC. @type {(from: number, to: number) => string} */
+const range = (from, to) => `start="${compact(from - DAY)}" end="${compact(to + DAY)}"`;
+
+/** @type {(from: number, to: number) => string} */
+const expanded = (from, to) => `<d:prop><d:getetag/><c:calendar-data><c:expand ${range(from, to)}/></c:calendar-data></d:prop>`;
+
+/** @param {string} conditions */
+const filter = conditions => '<c:filter><c:comp-filter name="VCALENDAR"><c:comp-filter name="VEVENT">'
+  + `${conditions}</c:comp-filter></c:comp-filter></c:filter>`;
+
+/** @type {(calendar: Calendar, found: import('./dav.js').Resource[]) => Occurrence[]} */
+const occurrencesIn = (calendar, found) => found.flatMap(({href, get}) =>
+  new Item(get('calendar-data')?.textContent ?? '').events.map(event => ({
+    calendar,
+    href,
+    etag: get('getetag')?.textContent ?? '',
+    event,
+    id: value(event, 'recurrence-id') || undefined,
+    start: value(event, 'dtstart'),
+    end: value(event, 'dtend') || value(event, 'dtstart'),
+  })));
+
+/**
+ * Those between two instants, and some around them. `omitted` counts series that were too long to expand.
+ * @param {Calendar} calendar
+ * @param {number} from
+ * @param {number} to
+ */
+export async function occurrences(calendar, from, to, {withAlarms = false} = {}) {
+  const found = await report(calendar.href, 'c:calendar-query', expanded(from, to)
+    + filter(`<c:time-range ${range(from, to)}/>${withAlarms ? '<c:comp-filter name="VALARM"/>' : ''}`));
+  return {list: occurrencesIn(calendar, found), omitted: found.filter(each => each.status >= 300).length};
+}
+
+/** @type {(calendar: Calendar, uid: string) => Promise<{href: string, item: Item} | undefined>} */
+export async function findByUid(calendar, uid) {
+  const found = await report(calendar.href, 'c:calendar-query', '<d:prop><c:calendar-data/></d:prop>' + filter(
+    `<c:prop-filter name="UID"><c:text-match collation="i;octet">${escaped(uid)}</c:text-match></c:prop-filter>`));
+  return found.map(({href, get}) => ({href, item: new Item(get('calendar-data')?.textContent ?? '')}))
+    .find(({item}) => item.events.some(event => value(event, 'uid') === uid));
+}
+
+/** The calendar owner's answer, if somebody else has invited. @param {Pick<Occurrence, 'calendar' | 'event'>} occurrence */
+export function answerOf({calendar, event}) {
+  return isGuest({calendar, event}) ? attendeesOf(event).find(each => calendar.addresses.includes(each.email))?.status
+    : undefined;
+}
+
+/** @param {Pick<Occurrence, 'calendar' | 'event'>} occurrence */
+export function isGuest({calendar, event}) {
+  const organizer = organizerOf(event);
+  return Boolean(organizer && !calendar.addresses.includes(organizer.email))
+    && attendeesOf(event).some(each => calendar.addresses.includes(each.email));
+}
+
+/** @param {Occurrence} occurrence */
+export const isOff = occurrence => says(occurrence.event, 'status', 'CANCELLED') || answerOf(occurrence) === 'declined';
+
+/** @param {Component} event */
+export const isPrivate = event => /^(private|confidential)$/i.test(value(event, 'class'));
+
+/** Of somebody else's private event, there are only the times. @param {Occurrence} occurrence */
+export const isVeiled = ({calendar, event}) => calendar.isShared && isPrivate(event) && !first(event, 'summary');
+
+/** @param {Occurrence} occurrence */
+export const mayChange = occurrence => occurrence.calendar.isWritable && !isVeiled(occurrence);
+
+/** @param {Occurrence} occurrence */
+export const summaryOf = occurrence =>
+  value(occurrence.event, 'summary') || t(isVeiled(occurrence) ? 'calendar.private' : 'calendar.untitled');
+
+/** @param {string} href */
+export async function fetchItem(href) {
+  const {text, headers} = await dav('GET', href).catch(failure => {
+    throw refusedWith(failure, 404) ? refuse('calendar.gone') : failure;
+  });
+  return {item: new Item(text), etag: headers.get('ETag') ?? ''};
+}
+
+/** Other programs need a definition of each zone. The server does without one that it cannot give. @param {Item} item */
+async function defineZones(item) {
+  const used = new Set(item.events.flatMap(event => [...all(event, 'dtstart'), ...all(event, 'dtend')])
+    .map(each => each[1].tzid).filter(tzid => tzid && !item.definition(tzid)));
+  for (const tzid of used) {
+    const answer = await dav('GET', `/dav/timezones/${tzid.split('/').map(encodeURIComponent).join('/')}`)
+      .catch(failure => refusedWith(failure, 400, 404) ? undefined : Promise.reject(failure));
+    if (answer) item.root[2].unshift(...parts(new Item(answer.text).root, 'vtimezone'));
+  }
+}
+
+/** @type {(href: string, item: Item, etag?: string) => Promise<unknown>} */
+export async function store(href, item, etag) {
+  if (!item.events.length) return dav('DELETE', href, undefined, {'If-Match': etag ?? '*'});
+  await defineZones(item);
+  return dav('PUT', href, item.text(), {...CALENDAR_TYPE, ...etag ? {'If-Match': etag} : {'If-None-Match': '*'}});
+}
+
+/** @param {Calendar} calendar */
+export const newHref = calendar => `${calendar.href}${crypto.randomUUID()}.ics`;
+
+/**
+ * Shows the outcome, also of a failure.
+ * @template {Promise<unknown>} T
+ * @param {T} work
+ */
+export const thenReload = work => /** @type {T} */ (work.finally(() => quietly(loadCalendars())));
+
+/**
+ * Changes the item as it is now, so that what others have changed meanwhile stays.
+ * @template T
+ * @param {string} href
+ * @param {(item: Item, etag: string) => Promise<T>} change
+ */
+export async function withItem(href, change) {
+  for (let tries = 1; ; tries++) {
+    const {item, etag} = await fetchItem(href);
+    try {
+      return await change(item, etag);
+    } catch (failure) {
+      if (failure instanceof FixedRule) throw refuse('calendar.fixedRule');
+      if (!refusedWith(failure, 412)) throw failure;
+      if (tries === TRIES_MAX) throw refuse('calendar.changedMeanwhile');
+    }
+  }
+}
+
+/** An edit names its occurrence by time, so that must still hold. @type {(chosen: Occurrence, etag: string) => Promise<void>} */
+async function requireUnmoved({calendar, href, etag, id, start, end}, current) {
+  if (etag === current) return;
+  const found = await report(calendar.href, 'c:calendar-multiget',
+    `${expanded(instantOf(start), instantOf(start))}<d:href>${escaped(href)}</d:href>`);
+  if (!occurrencesIn(calendar, found).some(each => each.id === id && each.start === start && each.end === end)) {
+    throw refuse('calendar.changedMeanwhile');
+  }
+}
+
+/**
+ * The new series is stored first, so that an interruption loses nothing. A room, though, must be freed first.
+ * @type {(chosen: Occurrence, item: Item, etag: string, rest: Item, whole: Item) => Promise<void>}
+ */
+async function storeHalves({calendar, href}, item, etag, rest, whole) {
+  const next = newHref(calendar);
+  const roomFirst = rest.events.some(event => attendeesOf(event).some(each => each.isRoom));
+  await (roomFirst ? store(href, item, etag) : store(next, rest));
+  await (roomFirst ? store(next, rest) : store(href, item, etag)).catch(async failure => {
+    await (roomFirst ? store(href, whole, '*') : dav('DELETE', next));
+    throw failure;
+  });
+}
+
+/**
+ * Resolves to whether it was stored.
+ * @param {Occurrence} chosen
+ * @param {Scope} scope
+ * @param {Edit} edit
+ * @param {() => Promise<unknown>} [mayLose] asked before exceptions are dropped
+ */
+export const saveEdit = (chosen, scope, edit, mayLose) => thenReload(withItem(chosen.href, async (item, etag) => {
+  await requireUnmoved(chosen, etag);
+  if (scope === 'following' && hasEarlier(item, chosen)) {
+    const whole = new Item(item.text());
+    const rest = split(item, chosen);
+    const [before, after] = [whole, rest].map(each => ruleOf(/** @type {Component} */ (each.main))?.count);
+    const rule = edit.rule?.count && edit.rule.count === before ? {...edit.rule, count: after} : edit.rule;
+    if (editAll(rest, chosen, {...edit, rule}) && !await mayLose?.()) return false;
+    await storeHalves(chosen, item, etag, rest, whole);
+    return true;
+  }
+  if (scope === 'this' && chosen.id) editOne(item, chosen, edit);
+  else if (editAll(item, chosen, edit) && !await mayLose?.()) return false;
+  await store(chosen.href, item, etag);
+  return true;
+}));
+
+/** @type {(chosen: Occurrence, scope: Scope) => Promise<unknown>} */
+export const removeEvent = (chosen, scope) => thenReload(withItem(chosen.href, async (item, etag) => {
+  await requireUnmoved(chosen, etag);
+  if (scope === 'this' && chosen.id) removeOne(item, chosen);
+  else if (scope === 'following' && hasEarlier(item, chosen)) split(item, chosen);
+  else item.root[2] = [];
+  return store(chosen.href, item, etag);
+}));
+
+/** @type {(chosen: Occurrence, target: Calendar) => Promise<unknown>} */
+export const moveEvent = ({href}, target) =>
+  thenReload(dav('MOVE', href, undefined, {Destination: newHref(target), Overwrite: 'F'}));

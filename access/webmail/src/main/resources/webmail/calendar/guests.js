@@ -1,0 +1,108 @@
+// @ts-check
+// The editor's fields for guests and rooms.
+import {field, h, icon, iconButton, nameOf} from '../dom.js';
+import {isAddress} from '../headers.js';
+import {Refusal} from '../jmap.js';
+import {quietly} from '../push.js';
+import {recipientField} from '../recipients.js';
+import {t} from '../words.js';
+import {account} from './calendars.js';
+import {addressIn, below, props, report} from './dav.js';
+import {findTime} from './find-time.js';
+import {attendeesOf, organizerOf} from './item.js';
+
+/** @typedef {import('./item.js').Person} Person */
+/** @typedef {import('./times.js').Period} Period */
+
+/** @returns {Promise<Person[]>} rooms and equipment */
+async function loadRooms() {
+  const found = await Promise.all(['ROOM', 'RESOURCE'].map(type => report('/dav/principals/', 'd:principal-property-search',
+    `<d:property-search>${props(['c:calendar-user-type'])}<d:match>${type}</d:match></d:property-search>`
+    + props(['d:displayname', 'c:calendar-user-address-set']), '0')));
+  return found.flat().filter(({get}) => get('calendar-user-address-set')).map(({href, get}) => ({
+    name: get('displayname')?.textContent || null,
+    email: addressIn(below(get('calendar-user-address-set'), 'href').map(each => each.textContent ?? '')
+      .find(each => /^mailto:/i.test(each)) ?? href),
+    isRoom: true,
+  })).sort((a, b) => nameOf(a).localeCompare(nameOf(b)));
+}
+
+/**
+ * @param {import('./item.js').Component} event
+ * @param {() => import('./calendars.js').Calendar} calendar
+ * @param {import('./events.js').Occurrence | undefined} chosen
+ * @param {HTMLInputElement} location gets the name of the first room
+ * @param {{read: () => Period, set: (period: Period) => void}} times
+ */
+export function guestFields(event, calendar, chosen, location, times) {
+  const before = attendeesOf(event).filter(each => each.email !== organizerOf(event)?.email);
+  const [people, rooms] = [before.filter(each => !each.isRoom), before.filter(each => each.isRoom)];
+  const guests = recipientField('guests', t('calendar.guests'), people, () => {});
+  const chips = h('span.chips');
+  /** @type {Person[]} */
+  let known = [];
+
+  const choice = h('select', {onchange() {
+    const room = known.find(each => each.email === choice.value);
+    if (room && !rooms.some(each => each.email === room.email)) rooms.push(room);
+    if (room && !location.value) location.value = nameOf(room);
+    choice.value = '';
+    drawRooms();
+  }}, h('option', {value: ''}, t('calendar.addRoom')));
+  const roomField = field(t('calendar.rooms'), choice);
+
+  function drawRooms() {
+    roomField.hidden = !known.length;
+    chips.replaceChildren(...rooms.map(room => h('span.chip', h('bdi', nameOf(room)),
+      iconButton('close', t('removeOne', {name: nameOf(room)}), {onclick() {
+        rooms.splice(rooms.indexOf(room), 1);
+        if (location.value === nameOf(room)) location.value = '';
+        drawRooms();
+        choice.focus();
+      }}))));
+  }
+
+  const organizer = () => ({name: calendar().isShared ? null : account.name, email: calendar().owner});
+
+  function everybody() {
+    guests.commit();
+    const wrong = people.find(each => !isAddress(each.email) && !before.includes(each));
+    if (wrong) throw new Refusal({detail: t('calendar.notAddress', {text: wrong.email})});
+    return [...people, ...rooms].map(each => known.find(room => room.email === each.email.toLowerCase()) ?? each);
+  }
+
+  function read() {
+    const now = everybody();
+    const lacks = (/** @type {Person[]} */ list) => (/** @type {Person} */ {email}) =>
+      !list.some(each => each.email.toLowerCase() === email.toLowerCase());
+    const [add, remove] = [now.filter(lacks(before)), before.filter(lacks(now)).map(each => each.email)];
+    return add.length || remove.length ? {add, remove, organizer: organizer()} : undefined;
+  }
+
+  async function find() {
+    const form = /** @type {HTMLFormElement} */ (element.closest('form'));
+    const problem = /** @type {HTMLElement} */ (form.querySelector(':scope > .problem'));
+    problem.textContent = '';
+    if (!form.reportValidity()) return;
+    try {
+      const booked = chosen && {period: chosen, addresses: [calendar().owner, ...before.map(each => each.email)]};
+      const found = await findTime([organizer(), ...everybody()], times.read(), booked);
+      if (found) times.set(found);
+    } catch (failure) {
+      if (!(failure instanceof Refusal)) throw failure;
+      problem.textContent = failure.message;
+    }
+  }
+
+  drawRooms();
+  if (account.schedules) {
+    quietly(loadRooms().then(found => {
+      known = found;
+      choice.append(...known.map(room => h('option', {value: room.email}, nameOf(room))));
+      drawRooms();
+    }));
+  }
+  const element = h('div.calendar-guests', guests.element, roomField,
+    h('div.line', chips, h('button.quiet.calendar-add', {type: 'button', onclick: find}, icon('search'), t('calendar.findTime'))));
+  return {element, read};
+}

@@ -1,0 +1,108 @@
+package org.posthouse.webmail;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
+import java.io.IOException;
+import java.util.List;
+import org.posthouse.testkit.DavClient;
+import org.posthouse.testkit.DavTexts;
+
+/// A user's calendar in a browser in Berlin, and the same through CalDAV.
+final class CalendarTab implements AutoCloseable {
+    final String user;
+    final String path;
+    final DavClient dav;
+    final MailTab tab;
+    final Page page;
+
+    CalendarTab(String user, String locale) throws IOException {
+        this.user = user;
+        path = pathOf(user);
+        dav = client(user);
+        tab = MailTab.open(user, locale, "Europe/Berlin");
+        page = tab.page;
+    }
+
+    static String pathOf(String user) {
+        return "/dav/calendars/" + user + "/default/";
+    }
+
+    static DavClient client(String user) {
+        return new DavClient(MailTab.FIXTURE.uri(""), user, FixtureCluster.PASSWORD);
+    }
+
+    /// @param lines separated by `|`
+    void put(String uid, String lines) throws IOException {
+        int status = dav.send("PUT", path + uid, DavTexts.event(uid, lines)).status();
+        if (status >= 300) {
+            throw new IOException("PUT of " + uid + " was answered " + status);
+        }
+    }
+
+    /// The items that have this text, unfolded.
+    static List<String> stored(DavClient dav, String path, String text) throws IOException {
+        return dav.send("REPORT", path, DavTexts.query("<c:calendar-data/>", "")).texts("calendar-data").stream()
+                .map(item -> item.replaceAll("\r?\n ", ""))
+                .filter(item -> item.contains(text))
+                .toList();
+    }
+
+    List<String> stored(String text) throws IOException {
+        return stored(dav, path, text);
+    }
+
+    void show(String view, String date) {
+        page.evaluate("hash => location.hash = hash", "/calendar?view=" + view + "&date=" + date);
+        page.locator(".calendar-grid[aria-busy=false]").waitFor();
+        lookForChanges();
+    }
+
+    /// As when the reader comes back to the tab.
+    void lookForChanges() {
+        page.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+    }
+
+    Locator events(String title) {
+        return tab.withText(".calendar-event:visible", title);
+    }
+
+    Locator field(String label) {
+        return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true))
+                .or(page.getByRole(
+                        AriaRole.COMBOBOX,
+                        new Page.GetByRoleOptions().setName(label).setExact(true)))
+                .last();
+    }
+
+    void click(String button) {
+        tab.button(button).click();
+    }
+
+    /// Presses the button that ends the last dialog.
+    void finish(String button) {
+        click(button);
+        page.waitForCondition(() -> page.locator("dialog").count() == 0);
+    }
+
+    /// @param from how far down the event it is held, from 0 to 1
+    /// @param heights by how many of its own heights it is moved down
+    void drag(Locator event, double from, double heights) {
+        event.hover();
+        BoundingBox box = event.boundingBox();
+        double x = box.x + box.width / 2;
+        double y = box.y + from * (box.height - 2);
+        page.mouse().move(x, y);
+        page.mouse().down();
+        page.mouse().move(x, y + heights * box.height / 2);
+        page.mouse().move(x, y + heights * (box.height + 1));
+        page.mouse().up();
+    }
+
+    @Override
+    public void close() throws IOException {
+        dav.close();
+        tab.close();
+    }
+}
