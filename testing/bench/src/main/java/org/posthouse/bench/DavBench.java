@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -41,6 +42,8 @@ import picocli.CommandLine.Spec;
 final class DavBench implements Callable<Integer> {
     private static final String OURS = "Posthouse";
     private static final String TENTH = "with a tenth";
+    private static final Duration WARM_UP = Duration.ofSeconds(3);
+    private static final Duration TURN = Duration.ofSeconds(1);
 
     @Spec
     private CommandSpec spec;
@@ -54,7 +57,7 @@ final class DavBench implements Callable<Integer> {
     @Option(
             names = "--rounds",
             defaultValue = "3",
-            description = "Turns of a second, after one to warm up. Default: ${DEFAULT-VALUE}.")
+            description = "Turns of a second, after three seconds to warm up. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
@@ -139,23 +142,24 @@ final class DavBench implements Callable<Integer> {
         } catch (ExecutionException | InterruptedException e) {
             throw new IOException("cannot store the items: " + e.getMessage(), e);
         }
-        spec.commandLine().getOut().printf("  filled   in %d s%n", (System.nanoTime() - begun) / 1_000_000_000);
+        spec.commandLine()
+                .getOut()
+                .printf("  filled   in %d s%n", (System.nanoTime() - begun) / 1_000_000_000)
+                .flush();
     }
 
     private void measure(String name, Work work) throws IOException {
         Map<String, List<Long>> times = new LinkedHashMap<>();
         Map<String, Long> found = new HashMap<>();
-        for (int round = 0; round <= rounds; round++) {
+        for (var each : accounts.entrySet()) {
+            found.put(each.getKey(), turn(each.getValue(), work, WARM_UP, new ArrayList<>()));
+        }
+        found.values().removeIf(count -> count == 0); // It has no such report.
+        for (int round = 0; round < rounds; round++) {
             for (var each : accounts.entrySet()) {
-                if (found.getOrDefault(each.getKey(), 1L) > 0) {
-                    found.put(
-                            each.getKey(),
-                            turn(
-                                    each.getValue(),
-                                    work,
-                                    round == 0
-                                            ? new ArrayList<>()
-                                            : times.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())));
+                if (found.containsKey(each.getKey())) {
+                    List<Long> own = times.computeIfAbsent(each.getKey(), _ -> new ArrayList<>());
+                    found.put(each.getKey(), turn(each.getValue(), work, TURN, own));
                 }
             }
         }
@@ -170,14 +174,16 @@ final class DavBench implements Callable<Integer> {
         medians.values().stream()
                 .min(Double::compare)
                 .ifPresent(peer -> out.printf(Locale.ROOT, "  ratio %.2f", peer / ours));
-        out.printf("%n").flush();
+        found.remove(TENTH);
+        out.printf(Set.copyOf(found.values()).size() == 1 ? "%n" : "  THE ANSWERS DIFFER%n")
+                .flush();
     }
 
     /// On a new connection, since servers close idle ones. Its login is not timed.
-    private static long turn(DavAccount account, Work work, List<Long> times) throws IOException {
+    private static long turn(DavAccount account, Work work, Duration length, List<Long> times) throws IOException {
         try (DavClient client = account.client) {
             var _ = client.send("OPTIONS", "/dav/calendars/", "");
-            long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+            long end = System.nanoTime() + length.toNanos();
             long found;
             do {
                 found = work.on(account);

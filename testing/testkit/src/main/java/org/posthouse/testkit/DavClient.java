@@ -2,10 +2,12 @@ package org.posthouse.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static jdk.net.ExtendedSocketOptions.TCP_QUICKACK;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -70,7 +72,21 @@ public final class DavClient implements AutoCloseable {
         }
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(REPLY_MILLIS_MAX);
-        in = new BufferedInputStream(socket.getInputStream());
+        in = new BufferedInputStream(server.getScheme().equals("https") ? socket.getInputStream() : acknowledging());
+    }
+
+    /// Or a server that leaves Nagle's algorithm on, as Cyrus does, waits 40 ms before the end of a long answer.
+    private InputStream acknowledging() throws IOException {
+        boolean possible = socket.supportedOptions().contains(TCP_QUICKACK);
+        return new FilterInputStream(socket.getInputStream()) {
+            @Override
+            public int read(byte[] into, int at, int length) throws IOException {
+                if (possible) {
+                    socket.setOption(TCP_QUICKACK, true);
+                }
+                return super.read(into, at, length);
+            }
+        };
     }
 
     private byte[] body(Map<String, String> fields) throws IOException {

@@ -19,7 +19,7 @@ public final class CardVersions {
     private static final String APPLE = "X-ADDRESSBOOKSERVER-";
     private static final Map<String, String> MEDIA =
             Map.of("PHOTO", "image", "LOGO", "image", "SOUND", "audio", "KEY", "application");
-    private static final Pattern VERSION_4 = Pattern.compile("(?i)[\r\n]VERSION: *4");
+    private static final Pattern VERSION = Pattern.compile("(?i)[\r\n]VERSION: *(4?)");
     private static final Pattern DATA_URI = Pattern.compile("(?i)data:\\w+/([\\w.+-]+)\\\\?;base64\\\\?,");
 
     private final Map<String, String> parameters;
@@ -39,7 +39,8 @@ public final class CardVersions {
     /// @param text a checked card
     public static String convert(String text, String version) {
         boolean toFour = version.equals("4.0");
-        if (VERSION_4.matcher(text).find() == toFour) {
+        Matcher stated = VERSION.matcher(text);
+        if ((stated.find() && !stated.group(1).isEmpty()) == toFour) {
             return text;
         }
         VComponent card = ContactCards.parse(text);
