@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.posthouse.calendars.format.CalendarItems;
 import org.posthouse.calendars.format.EventTimes;
 import org.posthouse.calendars.format.InvalidItemException;
 import org.posthouse.calendars.format.Occurrences;
@@ -25,6 +27,9 @@ import org.posthouse.calendars.format.WorkBudget;
 
 /// The `filter` of a query (RFC 4791, 9.7; RFC 6352, 10.5).
 final class QueryFilter {
+    /// Every line that could be an EXDATE, even a folded one.
+    private static final Pattern EXCLUDES = Pattern.compile("[\r\n.][Ee][Xx\r\n]");
+
     private final Dialect dialect;
     private final WorkBudget budget;
     private final Function<LocalDateTime, Instant> zone;
@@ -33,6 +38,8 @@ final class QueryFilter {
     private final Set<String> components = new HashSet<>();
     private TimeRange range = TimeRange.ALWAYS;
     private boolean needsText;
+    private boolean needsZones;
+    private boolean onlyEventsInRange;
 
     private interface Test<T> extends BiPredicate<T, EventTimes> {}
 
@@ -52,6 +59,9 @@ final class QueryFilter {
                 && top.getFirst().child(cal("time-range")).isEmpty()
                 && !wantsAbsence(top.getFirst())) {
             test = inside(top.getFirst(), 0);
+            onlyEventsInRange = top.getFirst().size() == 3 // itself, a comp-filter and its time-range
+                    && components.contains("VEVENT")
+                    && !range.equals(TimeRange.ALWAYS);
         } else {
             throw invalid("a filter begins with one comp-filter for VCALENDAR");
         }
@@ -68,11 +78,24 @@ final class QueryFilter {
         if (!components.stream().allMatch(listed.summary().component()::equals)) {
             return Optional.empty();
         }
-        return needsText ? listed.loaded().filter(item -> matches(item.text().orElseThrow())) : Optional.of(listed);
+        return needsText
+                ? listed.loaded()
+                        .filter(item ->
+                                isSurelyInRange(item) || matches(item.text().orElseThrow()))
+                : Optional.of(listed);
+    }
+
+    /// If only events in a range are asked for, one that lies wholly inside need not be parsed.
+    private boolean isSurelyInRange(DavResource.Item item) {
+        return onlyEventsInRange
+                && item.summary().start() >= range.start().getEpochSecond()
+                && item.summary().end() <= range.end().getEpochSecond()
+                && !EXCLUDES.matcher(item.text().orElseThrow()).find();
     }
 
     private boolean matches(String text) {
-        VComponent item = dialect.parse(text);
+        VComponent item =
+                dialect == Dialect.CALDAV && !needsZones ? CalendarItems.parseForTimes(text) : dialect.parse(text);
         try {
             return test.test(item, new EventTimes(item, budget.forItem(), zone));
         } catch (WorkBudget.ExhaustedException _) {
@@ -101,6 +124,7 @@ final class QueryFilter {
         String name = nameOf(filter);
         boolean indexed = depth == 0 && dialect.type.components().contains(name);
         needsText |= !indexed || !filter.children().isEmpty();
+        needsZones |= name.equals("VTIMEZONE");
         if (wantsAbsence(filter)) {
             return (parent, _) -> parent.children(name).isEmpty();
         }

@@ -1,6 +1,7 @@
 package org.posthouse.dav;
 
 import java.util.Map;
+import java.util.stream.IntStream;
 import javax.xml.XMLConstants;
 import javax.xml.namespace.QName;
 
@@ -27,7 +28,24 @@ final class XmlWriter {
     static final String MULTISTATUS_START = PROLOG + "<d:multistatus" + DECLARATIONS + ">";
     static final String MULTISTATUS_END = "</d:multistatus>";
 
+    private static final String[] IN_TEXT = escapes(false);
+    private static final String[] IN_ATTRIBUTE = escapes(true);
+
     private XmlWriter() {}
+
+    /// What stands for each ASCII character; null for itself.
+    private static String[] escapes(boolean quoted) {
+        return IntStream.range(0, 128)
+                .mapToObj(c -> switch (c) {
+                    case '&' -> "&amp;";
+                    case '<' -> "&lt;";
+                    case '>' -> "&gt;";
+                    case '\r' -> "&#13;";
+                    case '"', '\n', '\t' -> quoted ? "&#" + c + ";" : null;
+                    default -> c < ' ' ? "\ufffd" : null;
+                })
+                .toArray(String[]::new);
+    }
 
     static String document(XmlElement root) {
         StringBuilder out = new StringBuilder(PROLOG);
@@ -77,19 +95,11 @@ final class XmlWriter {
     }
 
     private static void escape(String text, boolean quoted, StringBuilder out) {
+        String[] table = quoted ? IN_ATTRIBUTE : IN_TEXT;
         int done = 0;
         for (int at = 0; at < text.length(); at++) {
             char c = text.charAt(at);
-            String instead = c > '>' && c < 0xfffe
-                    ? null
-                    : switch (c) {
-                        case '&' -> "&amp;";
-                        case '<' -> "&lt;";
-                        case '>' -> "&gt;";
-                        case '\r' -> "&#13;";
-                        case '"', '\n', '\t' -> quoted ? "&#" + (int) c + ";" : null;
-                        default -> c < ' ' || c >= 0xfffe ? "\ufffd" : null;
-                    };
+            String instead = c < table.length ? table[c] : c >= 0xfffe ? "\ufffd" : null;
             if (instead != null) {
                 out.append(text, done, at).append(instead);
                 done = at + 1;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.testkit.DavTexts.query;
 import static org.posthouse.testkit.DavTexts.xml;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.calendars.format.CalendarItems;
+import org.posthouse.calendars.format.VComponent;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.testkit.DavTexts;
 
@@ -44,6 +47,31 @@ class QueriesTest extends DavFixture {
                 .containsOnly("once");
         assertThat(found("VEVENT", "<c:prop-filter name='RRULE'><c:is-not-defined/></c:prop-filter>"))
                 .containsOnly("once", "eve");
+    }
+
+    @Test
+    void theShortCutsOfAQueryChangeNoAnswer() {
+        String zone = "BEGIN:VTIMEZONE|TZID:%s|BEGIN:STANDARD|DTSTART:19700101T000000|TZOFFSETFROM:+0900|"
+                + "TZOFFSETTO:+0900|END:STANDARD|END:VTIMEZONE|";
+        for (String name : List.of("Tokyo", "Own")) {
+            String id = name.equals("Own") ? name : "Asia/Tokyo";
+            String event = "BEGIN:VEVENT|UID:" + name + "|DTSTART;TZID=" + id + ":20270111T080000|END:VEVENT";
+            String zones = zone.formatted("Asia/Tokyo") + zone.formatted("Own") + zone.formatted("Asia/Seoul");
+            expect(201, "PUT", calendar + name, DavTexts.calendar(zones + event));
+        }
+        add("inside", "DTSTART:20270107T100000Z|SUMMARY:Tea");
+        add("excluded", "DTSTART:20270107T100000Z|exdate:20270107T100000Z");
+
+        assertThat(found("VEVENT", "<c:time-range" + WEEK)).containsOnly("Tokyo", "Own", "inside");
+        assertThat(found("VEVENT", "<c:time-range" + WEEK + "<c:prop-filter name='LOCATION'/>"))
+                .isEmpty();
+        assertThat(found("VTIMEZONE", "<c:prop-filter name='TZID'><c:text-match>Seoul</c:text-match></c:prop-filter>"))
+                .containsOnly("Tokyo", "Own");
+        VComponent parsed = CalendarItems.parseForTimes(
+                expect(200, "GET", calendar + "Own", "").body());
+        assertThat(parsed.children("VTIMEZONE"))
+                .map(each -> each.value("TZID").orElseThrow())
+                .containsExactly("Own");
     }
 
     @ParameterizedTest

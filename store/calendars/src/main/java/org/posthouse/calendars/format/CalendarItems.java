@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.posthouse.calendars.format.InvalidItemException.Reason;
 
 /// Checks and expands the items of a calendar.
@@ -14,10 +16,30 @@ public final class CalendarItems {
             Set.of("RRULE", "RDATE", "EXRULE", "EXDATE", "RECURRENCE-ID", "DTSTART", "DTEND", "DUE", "DURATION");
     private static final int CHARS_PER_STEP = 32;
 
+    /// A VTIMEZONE as programs write it: its name first, and only the usual lines. Any other is parsed.
+    private static final Pattern ZONE = Pattern.compile("\nBEGIN:VTIMEZONE\r?\nTZID:([^\r\n]++)\r?(?=\n[A-Z])"
+            + "(?:\n(?:TZ|DT|R|X-|LAST-| |(?:BEGIN|END):(?:STANDARD|DAYLIGHT)\r?(?=\n))[^\n]*+)*+"
+            + "\nEND:VTIMEZONE\r?(?=\n[A-Z])");
+
     private CalendarItems() {}
 
     public static VComponent parse(String text) {
         return VComponent.parse(text, "VCALENDAR");
+    }
+
+    /// For finding the times of a checked item. It leaves out the VTIMEZONEs that [EventTimes] would not read, which
+    /// are most of a typical item.
+    public static VComponent parseForTimes(String text) {
+        Matcher zone = ZONE.matcher(text);
+        StringBuilder rest = new StringBuilder();
+        int done = 0;
+        while (zone.find()) {
+            if (EventTimes.isKnownZone(zone.group(1))) {
+                rest.append(text, done, zone.start());
+                done = zone.end();
+            }
+        }
+        return parse(done == 0 ? text : rest.append(text, done, text.length()).toString());
     }
 
     /// The series and its exceptions.

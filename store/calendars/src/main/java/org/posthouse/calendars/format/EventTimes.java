@@ -79,6 +79,11 @@ public final class EventTimes {
         return times.clock(times.defined.keySet().iterator().next());
     }
 
+    /// Whether a VTIMEZONE of this name is never read.
+    static boolean isKnownZone(String id) {
+        return KNOWN_ZONES.contains(id);
+    }
+
     public WorkBudget budget() {
         return budget;
     }
