@@ -1,8 +1,11 @@
 package org.posthouse.wire;
 
+import java.io.BufferedInputStream;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /// Texts that people write, in the encodings in which Windows, spreadsheets and editors save them.
 public final class TextFile {
@@ -24,6 +27,19 @@ public final class TextFile {
         }
         String text = new String(saved, wide);
         return (text.startsWith("\ufeff") ? text.substring(1) : text).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The same for a stream: skips its byte-order mark, and gives its charset if that is UTF-16 or UTF-32.
+    public static Optional<Charset> skipMark(BufferedInputStream in) throws IOException {
+        in.mark(4);
+        byte[] head = in.readNBytes(4);
+        in.reset();
+        Optional<Charset> wide = Optional.ofNullable(wide(head));
+        byte[] mark = "\ufeff".getBytes(wide.orElse(StandardCharsets.UTF_8));
+        if (head.length >= mark.length && Arrays.equals(head, 0, mark.length, mark, 0, mark.length)) {
+            in.skipNBytes(mark.length);
+        }
+        return wide;
     }
 
     private static Charset wide(byte[] saved) {

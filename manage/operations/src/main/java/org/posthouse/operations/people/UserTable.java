@@ -1,5 +1,8 @@
 package org.posthouse.operations.people;
 
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -10,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.posthouse.wire.CsvReader;
+import org.posthouse.wire.CsvReader.Line;
 
 /// A table of users as people save it from a spreadsheet or another server: with commas, semicolons or tabs, in any
 /// usual encoding, with a title above the row that names the columns, and with empty rows.
@@ -75,12 +80,6 @@ final class UserTable {
         }
     }
 
-    private record Line(int number, List<String> cells) {
-        boolean blank() {
-            return cells.stream().allMatch(String::isEmpty);
-        }
-    }
-
     private UserTable() {}
 
     /// Names the first few.
@@ -103,7 +102,7 @@ final class UserTable {
         String why = "no row names the columns; above the users there must be one like 'address,password,quota'";
         List<Line> addressOnly = List.of(); // from a heading on; used last, since a title may look the same
         boolean malformed = false;
-        for (char separator : new char[] {',', ';', '\t', '|'}) {
+        for (char separator : CsvReader.SEPARATORS.toCharArray()) {
             try {
                 List<Line> lines = lines(text, separator);
                 boolean belowAddresses = false;
@@ -171,51 +170,15 @@ final class UserTable {
         return new Table("CSV", rows, warnings);
     }
 
-    /// RFC 4180, with any separator and any line end. Blanks around a cell count only within quotes.
     private static List<Line> lines(String text, char separator) {
+        CsvReader reader = new CsvReader(Reader.of(text), separator, Integer.MAX_VALUE);
         List<Line> lines = new ArrayList<>();
-        List<String> cells = new ArrayList<>();
-        int begun = 1;
-        int number = 1;
-        int at = 0;
-        while (at <= text.length()) {
-            StringBuilder quoted = new StringBuilder();
-            int open = at;
-            while (open < text.length() && text.charAt(open) == ' ') {
-                open++;
+        try {
+            for (var line = reader.next(); line.isPresent(); line = reader.next()) {
+                lines.add(line.get());
             }
-            boolean quotes = open < text.length() && text.charAt(open) == '"';
-            if (quotes) {
-                at = open + 1;
-                while (at < text.length() && (text.charAt(at) != '"' || text.startsWith("\"\"", at))) {
-                    number += text.charAt(at) == '\n' ? 1 : 0;
-                    quoted.append(text.charAt(at));
-                    at += text.charAt(at) == '"' ? 2 : 1;
-                }
-                if (at >= text.length()) {
-                    throw new IllegalArgumentException(
-                            "line " + begun + ": a quotation mark is opened and never closed");
-                }
-                at++;
-            }
-            int from = Math.min(at, text.length());
-            while (at < text.length()
-                    && text.charAt(at) != separator
-                    && text.charAt(at) != '\n'
-                    && text.charAt(at) != '\r') {
-                at++;
-            }
-            String plain = text.substring(from, Math.min(Math.max(at, from), text.length()))
-                    .strip();
-            cells.add(quotes ? quoted + plain : plain);
-            if (at >= text.length() || text.charAt(at) != separator) {
-                lines.add(new Line(begun, List.copyOf(cells)));
-                cells.clear();
-                at += text.startsWith("\r\n", at) ? 1 : 0;
-                number++;
-                begun = number;
-            }
-            at++;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return lines;
     }
