@@ -5,6 +5,7 @@
   <artifactId>migration</artifactId>
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>managesieve</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>sieve</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>

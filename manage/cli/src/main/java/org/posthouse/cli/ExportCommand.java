@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.posthouse.calendars.files.ImportBatch;
+import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LegalHolds;
@@ -17,12 +19,14 @@ import org.posthouse.migration.files.FileReport;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.TransferClient;
-import org.posthouse.operations.store.QuarantineText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `posthouse export`.
-@Command(name = "export", mixinStandardHelpOptions = true, description = "Write a user's mail to Maildir, mbox or zip.")
+@Command(
+        name = "export",
+        mixinStandardHelpOptions = true,
+        description = "Write a user's mail to Maildir, mbox or zip, with calendars as .ics and contacts as .vcf.")
 final class ExportCommand extends MailFilesCommand {
     @Option(names = "--to", required = true, paramLabel = "PATH", description = "A new folder, or a new zip file.")
     private Path to;
@@ -60,7 +64,9 @@ final class ExportCommand extends MailFilesCommand {
     }
 
     @Override
-    FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress) throws IOException {
+    FileReport copy(
+            ClusterImage image, User user, UserMail mail, ImportBatch.Owner calendars, Consumer<String> progress)
+            throws IOException {
         FileExport.Format byEnding = Stream.of(FileExport.Format.values())
                 .filter(one -> to.toString().toUpperCase(Locale.ROOT).endsWith("." + one))
                 .findAny()
@@ -72,8 +78,13 @@ final class ExportCommand extends MailFilesCommand {
     }
 
     @Override
+    String describe(ItemImport.Count count) {
+        return Long.toString(count.items());
+    }
+
+    @Override
     String summary(FileReport report) {
-        return QuarantineText.messages(report.messages()) + " exported to " + to + "."
+        return contents(report) + " exported to " + to + "."
                 + (heldLeftOut ? " Deleted mail under the legal hold needs another export, with --held." : "");
     }
 }

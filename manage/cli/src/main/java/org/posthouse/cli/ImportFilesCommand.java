@@ -2,14 +2,16 @@ package org.posthouse.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.posthouse.calendars.files.ImportBatch;
+import org.posthouse.calendars.files.TableDates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.migration.files.FileImport;
 import org.posthouse.migration.files.FileReport;
-import org.posthouse.operations.store.QuarantineText;
 import org.posthouse.services.text.ByteSize;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,19 +22,23 @@ import picocli.CommandLine.Parameters;
         name = "files",
         mixinStandardHelpOptions = true,
         description = "Import a user's mail from Maildir, mbox, Thunderbird's folders, .eml files, PST,"
-                + " Google Takeout, mdbox, sdbox or a zip of these. Running it again adds only what is new. Exits with"
-                + " 1 if anything was skipped.")
+                + " Google Takeout, mdbox or sdbox; calendars and contacts from .ics, .vcf, CSV or PST; or a zip of"
+                + " these. Running it again adds only what is new. Exits with 1 if anything was skipped.")
 final class ImportFilesCommand extends MailFilesCommand {
     @Parameters(index = "1", paramLabel = "PATH", description = "A file or folder; its kind is recognized.")
     private Path path;
 
-    @Option(names = "--into", paramLabel = "FOLDER", description = "Put the mail and its folders into this folder.")
+    @Option(
+            names = "--into",
+            paramLabel = "FOLDER",
+            description = "Put the mail and its folders into this folder, and events and contacts into the calendar and"
+                    + " address book of this name.")
     private String into = "";
 
     @Option(names = "--dry-run", description = "Read everything and report, but store nothing.")
     private boolean dryRun;
 
-    @Option(names = "--again", description = "Also bring back imported mail that was since moved or deleted here.")
+    @Option(names = "--again", description = "Also bring back what was imported and since moved or deleted here.")
     private boolean again;
 
     @Option(
@@ -53,10 +59,22 @@ final class ImportFilesCommand extends MailFilesCommand {
                     + " folder: 'folders'.")
     private RemoteServer.Labels labels = RemoteServer.Labels.KEYWORDS;
 
+    @Option(
+            names = "--dates",
+            paramLabel = "ORDER",
+            description = "dmy or mdy: how a CSV file of contacts writes dates, if they do not show it.")
+    private Optional<TableDates.Order> dates = Optional.empty();
+
     @Override
-    FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress) throws IOException {
+    FileReport copy(
+            ClusterImage image, User user, UserMail mail, ImportBatch.Owner calendars, Consumer<String> progress)
+            throws IOException {
         FileReport report = FileImport.run(
-                path, mail, new FileImport.Options(into, dryRun, again, keepUids, mtime, labels), progress);
+                path,
+                mail,
+                calendars,
+                new FileImport.Options(into, dryRun, again, keepUids, mtime, labels, dates),
+                progress);
         long used = mail.folders().stream().mapToLong(UserMail.Folder::bytes).sum() + (dryRun ? report.bytes() : 0);
         if (user.quotaBytes() > 0 && used > user.quotaBytes()) {
             progress.accept("With this mail " + user.address() + " is over the quota of "
@@ -67,7 +85,7 @@ final class ImportFilesCommand extends MailFilesCommand {
 
     @Override
     String summary(FileReport report) {
-        return QuarantineText.messages(report.messages())
+        return contents(report)
                 + (dryRun ? " would be imported" : " imported")
                 + (report.known() == 0 ? "." : "; " + report.known() + " already here or imported before.");
     }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.posthouse.calendars.files.ImportBatch;
+import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
@@ -12,12 +14,13 @@ import org.posthouse.migration.files.FileReport;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.TransferClient;
+import org.posthouse.operations.store.QuarantineText;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// A command that copies mail between one account and files, and reports by folder.
+/// A command that copies between one account and files or another server, and reports by folder and collection.
 abstract class MailFilesCommand extends LocalCommand implements Callable<Integer> {
 
     @Mixin
@@ -29,7 +32,8 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
     @Parameters(index = "0", paramLabel = "ADDRESS", description = "The user.")
     private String address;
 
-    abstract FileReport copy(ClusterImage image, User user, UserMail mail, Consumer<String> progress)
+    abstract FileReport copy(
+            ClusterImage image, User user, UserMail mail, ImportBatch.Owner calendars, Consumer<String> progress)
             throws IOException;
 
     User user(ClusterImage image, String typed) {
@@ -38,6 +42,24 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
 
     UserMail mail(ClusterControl control, ClusterImage image, User user) throws IOException {
         return TransferClient.of(control, image, user);
+    }
+
+    /// What becomes of a collection, after its name.
+    String describe(ItemImport.Count count) {
+        return count.text();
+    }
+
+    /// As `3 messages and 2 events, tasks or contacts`.
+    static String contents(FileReport report) {
+        long items =
+                report.collections().stream().mapToLong(ItemImport.Count::items).sum();
+        String messages = QuarantineText.messages(report.messages());
+        if (report.collections().isEmpty()) {
+            return messages;
+        }
+        return (report.folders().isEmpty() ? "" : messages + " and ")
+                + items
+                + (items == 1 ? " event, task or contact" : " events, tasks or contacts");
     }
 
     /// The last line.
@@ -54,7 +76,7 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
             } catch (IllegalArgumentException e) {
                 throw new IOException(e.getMessage(), e);
             }
-            report = copy(image, user, mail(control, image, user), this::tell);
+            report = copy(image, user, mail(control, image, user), TransferClient.calendars(control, user), this::tell);
         }
         PrintWriter out = commandLine().getOut();
         if (json.wanted()) {
@@ -66,6 +88,9 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
                             LogText.escaped(folder.name()),
                             folder.messages() + (folder.known() == 0 ? "" : " new, " + folder.known() + " known")));
             out.print(report.folders().isEmpty() ? "" : table + "\n");
+            TextTable collections = new TextTable("COLLECTION", "ITEMS");
+            report.collections().forEach(count -> collections.row(LogText.escaped(count.label()), describe(count)));
+            out.print(report.collections().isEmpty() ? "" : collections + "\n");
             report.notes().forEach(one -> out.println(LogText.escaped("Note: " + one.where() + ": " + one.text())));
             report.skipped()
                     .forEach(one -> out.println(LogText.escaped("Skipped: " + one.where() + ": " + one.text())));

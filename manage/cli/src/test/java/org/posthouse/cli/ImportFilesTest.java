@@ -146,6 +146,18 @@ class ImportFilesTest {
     }
 
     @Test
+    void contactsGoInAndOut() throws IOException {
+        run("user add kim --password long-enough-secret").done();
+        Files.writeString(folder.resolve("kim.csv"), "First Name;Birthday\nJo;4/12/1985\n");
+        assertThat(run("import files kim ~/kim.csv --dates dmy --into Friends").done())
+                .containsPattern("address book Friends +1 new")
+                .contains("1 event, task or contact imported.");
+        assertThat(run("export kim --to ~/kim").done()).contains("1 event, task or contact exported");
+        assertThat(folder.resolve("kim/posthouse-contacts")).isDirectoryContaining("glob:**/friends-*.vcf");
+        assertThat(run("import files kim ~/kim").done()).contains("0 new, 1 known");
+    }
+
+    @Test
     void theExportOfAUserAtAnOldServerIsNotCalledComplete() throws IOException {
         String name = user("bob").storedAs();
         var _ = control.submit(

@@ -208,7 +208,12 @@ public final class UserMail {
         return all;
     }
 
-    /// The same one by one, for many.
+    public boolean hasMemos(String prefix) throws IOException {
+        return !ask(request(TransferRequests.MEMOS).text(table).text(prefix).text(prefix))
+                .atEnd();
+    }
+
+    /// Memos one by one, for many.
     public void memos(String prefix, BiConsumer<String, String> each) throws IOException {
         String from = prefix;
         while (true) {
@@ -227,10 +232,10 @@ public final class UserMail {
     }
 
     /// The stored texts of all kinds that go with the mailbox, by key.
-    public SortedMap<String, String> permanentRecords() throws IOException {
+    public SortedMap<String, String> permanentRecords(Predicate<String> wanted) throws IOException {
         SortedMap<String, String> records = new TreeMap<>();
         memos("", (key, text) -> {
-            if (RecordLifetime.of(table, key) == RecordLifetime.PERMANENT) {
+            if (RecordLifetime.of(table, key) == RecordLifetime.PERMANENT && wanted.test(key)) {
                 records.put(key, text);
             }
         });

@@ -8,6 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.posthouse.calendars.files.BatchImport;
+import org.posthouse.calendars.files.ImportBatch;
+import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -23,6 +26,9 @@ import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.migration.ImportAccount.Stage;
 import org.posthouse.migration.ImportReport.State;
+import org.posthouse.migration.dav.DavLogin;
+import org.posthouse.migration.dav.DavPull;
+import org.posthouse.migration.dav.RemoteDav;
 import org.posthouse.pop3.OldServer;
 import org.posthouse.pop3.UidlImport;
 import org.slf4j.Logger;
@@ -157,6 +163,7 @@ final class ImportJob {
     private void copy(SyncMode ifHere) throws IOException {
         pass(usual(ifHere));
         copyScripts(!account.stage().servedHere());
+        copyCalendars();
     }
 
     private SyncMode usual(SyncMode ifHere) {
@@ -192,6 +199,7 @@ final class ImportJob {
             }
             carryUidls();
             copyScripts(true);
+            copyCalendars();
             requireComplete();
         }
         if (account.stage() != Stage.MOVED_IN) {
@@ -269,6 +277,41 @@ final class ImportJob {
                 progress.problem(text);
             }
         }
+    }
+
+    private void copyCalendars() {
+        if (server.dav().isEmpty()) {
+            return;
+        }
+        ImportBatch.Owner owner = batch -> {
+            if (!wanted()) {
+                throw new IOException("it was stopped");
+            }
+            return BatchImport.run(store, user, batch, clock);
+        };
+        ItemImport items = new ItemImport(
+                owner, new ItemImport.Options("", false, false), (where, why) -> progress.problem(where + ": " + why));
+        DavPull.Removal removal = account.task() == ImportAccount.Task.COPY_KEEPING
+                ? DavPull.Removal.NEVER
+                : account.task() == ImportAccount.Task.COPY_FORCED ? DavPull.Removal.FORCED : DavPull.Removal.USUAL;
+        try (RemoteDav dav = new RemoteDav(RemoteDav.url(server.dav()), server.tls(), davLogin())) {
+            new DavPull(dav, mail, removal, items, progress::note)
+                    .run()
+                    .forEach(count -> progress.note("Copied to the " + count.label() + ": " + count.text() + "."));
+        } catch (IOException e) {
+            progress.problem("Calendars and contacts were not all copied from " + server.dav() + " ("
+                    + ProviderTls.reason(e) + "); use --dav URL, or --dav none.");
+        }
+    }
+
+    /// HTTP has no master users, so the user's own password comes first.
+    private DavLogin davLogin() throws IOException {
+        Optional<RemoteCredentials> own = secrets.own(user, account);
+        RemoteCredentials who = own.isPresent() ? own.get() : credentials();
+        if (who.oauth().isPresent() || !who.actingFor().isEmpty()) {
+            throw new IOException("DAV needs the user's own password");
+        }
+        return new DavLogin(who.name(), who.password());
     }
 
     private void requireComplete() throws IOException {

@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param legacyTls whether TLS 1.0 is allowed
 /// @param oauth whether accounts are opened with OAuth tokens
 /// @param sieve the URL of its ManageSieve, [#NO_SIEVE], or `""` for the default
+/// @param dav the URL of its CalDAV and CardDAV, or `""`
 public record RemoteServer(
         String url,
         List<String> authorities,
@@ -26,11 +27,13 @@ public record RemoteServer(
         int connections,
         boolean legacyTls,
         boolean oauth,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String sieve) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String sieve,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String dav) {
     public static final String NO_SIEVE = "none";
 
     public RemoteServer {
         sieve = sieve == null ? "" : sieve;
+        dav = dav == null ? "" : dav;
     }
 
     /// What becomes of Gmail's labels.
@@ -43,7 +46,7 @@ public record RemoteServer(
 
     /// With nothing set.
     public static RemoteServer at(String url) {
-        return new RemoteServer(url, List.of(), "", "", Labels.KEYWORDS, List.of(), 4, false, false, "");
+        return new RemoteServer(url, List.of(), "", "", Labels.KEYWORDS, List.of(), 4, false, false, "", "");
     }
 
     /// Whether its secret opens every account.

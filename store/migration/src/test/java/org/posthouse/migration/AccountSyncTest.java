@@ -170,7 +170,17 @@ class AccountSyncTest {
         Stream.of("INBOX.B&APw-ro.1/2", "INBOX.B&APw-ro.1_2", "INBOX.R&D", "INBOX.Calendar.Old", "shared.All")
                 .forEach(name -> old.folder(name).put(1, "m"));
         server = new RemoteServer(
-                old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of("calendar"), 1, false, false, "");
+                old.url(),
+                List.of(),
+                "",
+                "",
+                RemoteServer.Labels.KEYWORDS,
+                List.of("calendar"),
+                1,
+                false,
+                false,
+                "",
+                "");
         sync(SyncMode.COPY);
         assertThat(here.all()).containsExactly("Büro/1_2 1 m", "Büro/1_2 2 1 m", "R&D 1 m");
     }
@@ -276,7 +286,7 @@ class AccountSyncTest {
         old.folder("[Gmail]").attributes = "\\Noselect";
         old.folder("[Gmail]/Starred").put(1, "both").attributes = "\\Flagged";
         old.folder("[Gmail]/All Mail").put(1, "both").put(2, "archived").attributes = "\\All";
-        server = new RemoteServer(old.url(), List.of(), "", "", labels, List.of(), 1, false, false, "");
+        server = new RemoteServer(old.url(), List.of(), "", "", labels, List.of(), 1, false, false, "", "");
         sync(SyncMode.COPY);
         assertThat(sync(SyncMode.COPY).copied()).isZero();
         assertThat(here.all()).containsExactly(expected.split(";"));

@@ -80,6 +80,7 @@ class CyrusTest {
                 1,
                 legacyTls,
                 false,
+                "",
                 "");
     }
 

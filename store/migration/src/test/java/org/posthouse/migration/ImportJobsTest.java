@@ -2,6 +2,7 @@ package org.posthouse.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -51,6 +53,10 @@ import org.posthouse.migration.ImportAccount.Stage;
 import org.posthouse.migration.ImportAccount.Task;
 import org.posthouse.session.Login;
 import org.posthouse.session.Upstream;
+import org.posthouse.testkit.DavClient;
+import org.posthouse.testkit.DavTexts;
+import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.Radicale;
 import org.posthouse.testkit.TokenEndpoint;
 
 /// Moves, on one store and an image with the real decisions.
@@ -192,6 +198,28 @@ class ImportJobsTest implements ImportNode {
     }
 
     @Test
+    void calendarsMoveInWithTheMail(@TempDir Path folder) throws IOException {
+        assumeTrue(Radicale.missing().isEmpty(), () -> Radicale.missing().orElseThrow());
+        Function<String, RemoteServer> withDav = url -> new RemoteServer(
+                old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1, false, false, "", url);
+        point(withDav.apply("http://127.0.0.1:" + FreePorts.one()), Optional.of(seal("secret")));
+        assertThat(ask(Task.MOVE_IN, false).problems())
+                .singleElement()
+                .asString()
+                .contains("--dav");
+        assertThat(stage()).isEqualTo(Stage.OLD_SERVER);
+        try (Radicale radicale = new Radicale(folder);
+                DavClient there = new DavClient(radicale.site(), address, "secret")) {
+            there.send("MKCALENDAR", "/" + address + "/home/", "").require(201);
+            radicale.store("/" + address + "/home/a.ics", DavTexts.event("a", "DTSTART:20270104T090000Z"));
+            point(withDav.apply(radicale.site().toString()), Optional.empty());
+            assertThat(ask(Task.MOVE_IN, false).notes()).anyMatch(note -> note.endsWith("home: 1 new."));
+        }
+        assertThat(stage()).isEqualTo(Stage.MOVED_IN);
+        assertThat(new LocalCollections(store, address).items()).hasSize(1);
+    }
+
+    @Test
     void aPasswordGoesOnlyToTheServerThatItIsFor(@TempDir Path folder) throws Exception {
         Authority.create(folder.resolve("ca"), "test")
                 .issueServer(List.of("localhost"), folder.resolve("key"), folder.resolve("chain"));
@@ -220,6 +248,7 @@ class ImportJobsTest implements ImportNode {
                                             1,
                                             false,
                                             false,
+                                            "",
                                             ""),
                                     Optional.empty())
                             .reason())
@@ -235,7 +264,7 @@ class ImportJobsTest implements ImportNode {
         try (TokenEndpoint provider = new TokenEndpoint()) {
             old.password = "token-1";
             var server = new RemoteServer(
-                    old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1, false, true, "");
+                    old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1, false, true, "", "");
             submit(UpdateRegistry.of(
                     "",
                     new ImportRequests(image, now).server(server, Optional.of(seal(provider.clientCredentials())))));

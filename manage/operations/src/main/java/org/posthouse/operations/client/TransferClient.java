@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.posthouse.calendars.files.ImportBatch;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.pop3.UidlImport;
+import org.posthouse.services.store.CalendarImportService;
 import org.posthouse.services.store.TransferService;
 import org.posthouse.services.store.UidlService;
 
@@ -21,6 +24,8 @@ import org.posthouse.services.store.UidlService;
 public final class TransferClient {
     /// The owner reads the header of every message.
     private static final Duration UIDLS_DEADLINE = Duration.ofMinutes(30);
+
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private TransferClient() {}
 
@@ -58,6 +63,37 @@ public final class TransferClient {
             return control.own(TransferService.node(image, server))
                     .call(TransferService.head(image, server), request, TransferService.ANSWER_WITHIN);
         };
+    }
+
+    /// Stores a user's imported events and contacts, through failovers and moves.
+    public static ImportBatch.Owner calendars(ClusterControl control, User user) {
+        return batch -> {
+            for (long begun = System.nanoTime(); true; LockSupport.parkNanos(PAUSE.toNanos())) {
+                try {
+                    return store(control, user, batch);
+                } catch (IOException e) {
+                    if (System.nanoTime() - begun > TransferService.OWNER_WITHIN.toNanos()) {
+                        throw e;
+                    }
+                }
+            }
+        };
+    }
+
+    private static ImportBatch.Result store(ClusterControl control, User user, ImportBatch batch) throws IOException {
+        ClusterImage image;
+        synchronized (control) {
+            image = control.image();
+        }
+        User now = image.directory().users().get(user.address());
+        if (control.restricted() || now == null || !now.storedAs().equals(user.storedAs())) {
+            return batch.refused("the user is gone, or the operator is restricted");
+        }
+        if (image.featureLevel() < ClusterImage.SCHEDULING_LEVEL) {
+            return batch.refused("they can be imported after 'posthouse upgrade --finish'");
+        }
+        return CalendarImportService.ask(
+                control.own(TransferService.node(image, now.virtualServer())), now.address(), batch);
     }
 
     /// Has the owner carry an old server's UIDLs over.

@@ -18,6 +18,7 @@ import org.posthouse.directory.ProviderTls;
 import org.posthouse.migration.ImportAccount;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.migration.RemoteUrl;
+import org.posthouse.migration.dav.RemoteDav;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Failures;
 import org.posthouse.operations.Prompts;
@@ -71,6 +72,13 @@ record OldServerOptions(
         Optional<String> sieve,
 
         @Arg(
+                value = "--dav URL",
+                kind = PLAIN,
+                help = "The old server's CalDAV and CardDAV, for calendars and contacts: https://HOST[/PATH], or"
+                        + " 'none' (default).")
+        Optional<String> dav,
+
+        @Arg(
                 value = "--exclude FOLDER",
                 kind = PLAIN,
                 help = "Leave out a folder of the old server and those below it. Repeatable; '' for none.")
@@ -89,6 +97,7 @@ record OldServerOptions(
     boolean given() {
         return !excluded.isEmpty()
                 || sieve.isPresent()
+                || dav.isPresent()
                 || Stream.of(login, authorities, masterUser, masterPassword, oauth, minTls, pop3, labels, connections)
                         .anyMatch(Optional::isPresent);
     }
@@ -129,7 +138,15 @@ record OldServerOptions(
                 connections.orElse(known.connections()),
                 minTls.isPresent() ? legacyTls(minTls.get()) : known.legacyTls(),
                 oauth.isPresent() || (known.oauth() && masterUser.isEmpty()),
-                sieve.isPresent() ? sieveUrl(image, sieve.get()) : known.sieve());
+                sieve.isPresent() ? sieveUrl(image, sieve.get()) : known.sieve(),
+                dav.isPresent() ? davUrl(image, dav.get()) : known.dav());
+    }
+
+    private static String davUrl(ClusterImage image, String given) throws IOException {
+        Failures.requireLevel(image, ClusterImage.SCHEDULING_LEVEL, "--dav");
+        return given.strip().equalsIgnoreCase("none")
+                ? ""
+                : RemoteDav.url(given).toString();
     }
 
     private static String sieveUrl(ClusterImage image, String given) throws IOException {

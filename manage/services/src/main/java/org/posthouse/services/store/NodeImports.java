@@ -74,6 +74,10 @@ public final class NodeImports implements ImportNode, LinkService {
         services.register(TransferService.KIND, LinkServices::nodesAndFullOperators, new TransferService(agent.join()));
         services.register(
                 ScriptImportService.KIND, LinkServices::nodesAndFullOperators, new ScriptImportService(agent.join()));
+        services.register(
+                CalendarImportService.KIND,
+                LinkServices::nodesAndFullOperators,
+                new CalendarImportService(agent.join()));
         Repeating.start("imports", TICK, () -> {
             if (!agent.join().closed()) {
                 jobs.tick();

@@ -1,8 +1,11 @@
 package org.posthouse.mailstore.records;
 
+import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.UserMail;
 
 /// Declares a user's permanent JSON records with versions and a change log.
 public final class VersionedKind<T> {
@@ -47,6 +50,15 @@ public final class VersionedKind<T> {
 
     public Optional<T> findInTable(MailStore store, String userTable, String key) {
         return rows.inTable(store, userTable).get(key).map(VersionedRecords.Row::value);
+    }
+
+    /// Reads a user's records whose keys have a prefix that is not empty, in key order, from any process.
+    public void forEach(UserMail mail, String keyPrefix, BiConsumer<String, T> each) throws IOException {
+        rows.forEach(mail, keyPrefix, (key, row) -> each.accept(key, row.value()));
+    }
+
+    public String storedKey(String key) {
+        return rows.storedKey(key);
     }
 
     public VersionedRecords<T> in(MailStore store, String user) {

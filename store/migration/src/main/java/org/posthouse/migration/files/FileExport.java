@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.posthouse.calendars.ExportedCollections;
+import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.UserMail.Message;
@@ -18,7 +20,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.migration.files.FileReport.Remark;
 import org.posthouse.wire.LogText;
 
-/// Writes an account's mail into files that Dovecot, mail programs and [FileImport] read.
+/// Writes an account's mail, calendars and contacts into files that Dovecot, mail programs and [FileImport] read.
 public final class FileExport {
     private static final int PROGRESS_EVERY = 5_000;
 
@@ -57,7 +59,8 @@ public final class FileExport {
         }
         try (ExportTarget target = new ExportTarget(to, format == Format.ZIP)) {
             FileExport export = new FileExport(mail, target, progress);
-            FileReport report = export.write(folders, format == Format.MBOX);
+            FileReport report = export.write(
+                    folders, format == Format.MBOX, only.isEmpty() ? CollectionFiles.write(mail, target) : List.of());
             if (only.isEmpty() && format != Format.MBOX) { // among mbox files, readers would take it for a folder
                 export.records();
             }
@@ -66,7 +69,8 @@ public final class FileExport {
         }
     }
 
-    private FileReport write(List<UserMail.Folder> folders, boolean mbox) throws IOException {
+    private FileReport write(List<UserMail.Folder> folders, boolean mbox, List<ItemImport.Count> collections)
+            throws IOException {
         List<FileReport.Folder> done = new ArrayList<>();
         List<Remark> notes = new ArrayList<>();
         StringBuilder subscriptions = new StringBuilder("V\t2\n\n");
@@ -96,14 +100,14 @@ public final class FileExport {
                     messages.stream().mapToLong(Message::size).sum()));
         }
         target.text((mbox ? "." : "") + MaildirIndex.SUBSCRIPTIONS, subscriptions.toString());
-        return FileReport.of(done, skipped, notes);
+        return FileReport.of(done, collections, skipped, notes);
     }
 
     private void records() throws IOException {
-        Map<String, String> records = mail.permanentRecords();
+        Map<String, String> records = mail.permanentRecords(key -> !ExportedCollections.covers(key));
         if (!records.isEmpty()) {
             target.text(
-                    "posthouse-records.json",
+                    CollectionFiles.RECORDS,
                     RecordCodec.<Map<String, String>>json(Map.class, String.class, String.class)
                             .encoder()
                             .apply(records));

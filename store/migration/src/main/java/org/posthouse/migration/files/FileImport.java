@@ -5,7 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.posthouse.calendars.files.ImportBatch;
+import org.posthouse.calendars.files.ItemImport;
+import org.posthouse.calendars.files.TableDates;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action.ImportFolder;
@@ -15,7 +19,7 @@ import org.posthouse.migration.RemoteServer;
 import org.posthouse.migration.ReservedNames;
 import org.posthouse.migration.files.FileReport.Remark;
 
-/// Imports the mail of a file or a tree of files into one account.
+/// Imports the mail, calendars and contacts of a file or a tree of files into one account.
 public final class FileImport {
     private static final int REMARKS_MAX = 10_000;
     private static final int PROGRESS_EVERY = 5_000;
@@ -25,31 +29,41 @@ public final class FileImport {
     /// @param keepUids whether unused folders take a Maildir's UIDVALIDITY and UIDs
     /// @param mtime whether single messages are dated by their files, whatever names and headers say
     /// @param labels what becomes of the user's labels in Google Takeout
+    /// @param dates the order of day and month in a table of contacts that does not show it
     public record Options(
-            String into, boolean dryRun, boolean again, boolean keepUids, boolean mtime, RemoteServer.Labels labels) {}
+            String into,
+            boolean dryRun,
+            boolean again,
+            boolean keepUids,
+            boolean mtime,
+            RemoteServer.Labels labels,
+            Optional<TableDates.Order> dates) {}
 
     private FileImport() {}
 
     /// @throws IOException if there is no such path, or the store fails; what cannot be read is in the report
-    public static FileReport run(Path path, UserMail mail, Options options, Consumer<String> progress)
+    public static FileReport run(
+            Path path, UserMail mail, ImportBatch.Owner calendars, Options options, Consumer<String> progress)
             throws IOException {
         if (!Files.exists(path)) {
             throw new IOException(path + ": no such file or folder, or no permission to see it");
         }
-        Run run = new Run(mail, options, progress);
+        Run run = new Run(mail, calendars, options, progress);
+        List<ItemImport.Count> collections;
         try {
             MailFiles.read(path, options, run);
             run.finishFolder();
+            collections = run.items.finish();
         } catch (MailSink.StoreFailure e) {
             throw new IOException("the import stopped; run the same command to resume: " + e.getMessage(), e);
         }
         if (run.takeout != null) {
             run.done.addAll(run.takeout.report(run));
         }
-        if (run.done.isEmpty() && run.skipped.isEmpty()) {
+        if (run.done.isEmpty() && collections.isEmpty() && run.skipped.isEmpty()) {
             run.skipped(path.toString(), "no mail was found");
         }
-        return FileReport.of(run.done, run.skipped, run.notes);
+        return FileReport.of(run.done, collections, run.skipped, run.notes);
     }
 
     private static final class Run implements MailSink {
@@ -61,12 +75,14 @@ public final class FileImport {
         private final List<FileReport.Folder> done = new ArrayList<>();
         private final List<Remark> skipped = new ArrayList<>();
         private final List<Remark> notes = new ArrayList<>();
+        private final ItemImport items;
+        private long itemsRead;
         private FileImportFolder current;
         private TakeoutImport takeout;
         private boolean inTakeout;
         private long read;
 
-        Run(UserMail mail, Options options, Consumer<String> progress) throws IOException {
+        Run(UserMail mail, ImportBatch.Owner calendars, Options options, Consumer<String> progress) throws IOException {
             this.mail = mail;
             this.options = options;
             this.progress = progress;
@@ -77,6 +93,28 @@ public final class FileImport {
             }
             targets = new FileTargets(folders, options);
             stored = new MessagesByDate(mail, folders);
+            items = new ItemImport(
+                    batch -> store(calendars, batch),
+                    new ItemImport.Options(options.into(), options.dryRun(), options.again()),
+                    this::skipped);
+        }
+
+        private ImportBatch.Result store(ImportBatch.Owner calendars, ImportBatch batch) {
+            long before = itemsRead;
+            itemsRead += batch.items().size();
+            if (before / PROGRESS_EVERY < itemsRead / PROGRESS_EVERY) {
+                progress.accept(itemsRead + " events and contacts read ...");
+            }
+            try {
+                return calendars.apply(batch);
+            } catch (IOException e) {
+                throw new StoreFailure(e);
+            }
+        }
+
+        @Override
+        public ItemImport items() {
+            return items;
         }
 
         @Override

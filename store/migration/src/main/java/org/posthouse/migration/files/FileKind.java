@@ -3,7 +3,9 @@ package org.posthouse.migration.files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.posthouse.calendars.files.ContactTable;
 
 /// What a file is, by its first bytes.
 
@@ -12,6 +14,12 @@ enum FileKind {
     MESSAGE,
     PST,
     ZIP,
+    CALENDAR,
+    CARDS,
+    /// Contacts as CSV.
+    TABLE,
+    /// Of an export; those of earlier releases have events and contacts.
+    RECORDS,
     /// Indexes and settings of mail programs.
     HOUSEKEEPING;
 
@@ -21,13 +29,14 @@ enum FileKind {
     private static final String COMPOUND_FILE = "\u00d0\u00cf\u0011\u00e0";
     /// The message's length, then its header.
     private static final Pattern EMLX = Pattern.compile("\\d{1,10} *\r?\n" + MboxReader.FIELD.pattern());
+    private static final Pattern BEGIN = Pattern.compile("(?im)^\\W*BEGIN: ?V(CARD|CALENDAR|EVENT)\\s*$");
     private static final int HEAD_BYTES = 32 << 10;
     static final Pattern MAIL_FIELD =
             Pattern.compile("(?im)^(from|to|date|subject|received|message-id|return-path|mime-version) ?:");
     private static final Pattern HOUSEKEEPING_NAME =
             Pattern.compile("(?i)\\.?dovecot[-.].*|\\.?subscriptions|maildir(folder|size)|courier(imap|pop3).*"
                     + "|.*\\.(msf|lock)|(msgFilterRules|popstate)\\.dat|(filter|junk)log\\.html"
-                    + "|table_of_contents|Info\\.plist|archive_browser\\.html|posthouse-records\\.json"
+                    + "|table_of_contents|Info\\.plist|archive_browser\\.html|.*\\.posthouse\\.json"
                     + "|\\.(DS_Store|_.*|uidvalidity|mbsyncstate.*|mh_sequences)|Thumbs\\.db|desktop\\.ini");
 
     /// @throws IOException if it is none of these
@@ -44,6 +53,17 @@ enum FileKind {
         refuseUnsupported(name.toLowerCase(Locale.ROOT), head);
         if (head.startsWith("PK\3\4")) {
             return ZIP;
+        }
+        Matcher begin = BEGIN.matcher(head.replace("\0", ""));
+        boolean items = name.matches("(?i).*\\.(ics|vcf)");
+        if (items ? begin.find() : begin.lookingAt()) {
+            return begin.group(1).equalsIgnoreCase("CARD") ? CARDS : CALENDAR;
+        } else if (items && head.isEmpty() && name.endsWith(".vcf")) {
+            return CARDS;
+        } else if (name.matches("(?i).*\\.[ct]sv")) {
+            return TABLE;
+        } else if (name.equals(CollectionFiles.RECORDS)) {
+            return RECORDS;
         }
         boolean text = head.contains("\n");
         if (text
@@ -62,11 +82,17 @@ enum FileKind {
             return HOUSEKEEPING;
         }
         if (!eml(name)
+                && !items
                 && (head.isEmpty()
                         || (text
                                 && head.lines()
                                         .anyMatch(line -> FromLine.date(line).isPresent())))) {
             return MBOX;
+        }
+        if (items) {
+            throw new IOException("no line says BEGIN:VCALENDAR or BEGIN:VCARD");
+        } else if (ContactTable.recognises(() -> PackedFile.open(file))) {
+            return TABLE;
         }
         throw new IOException(
                 ScriptFiles.SOURCE.matcher(name).matches()

@@ -2,6 +2,7 @@ package org.posthouse.migration.files;
 
 import io.airlift.compress.MalformedInputException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -21,6 +22,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.files.CalendarFile;
+import org.posthouse.calendars.files.CardFile;
+import org.posthouse.calendars.files.ContactTable;
+import org.posthouse.calendars.files.TableDates;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action.Stamp;
@@ -37,13 +43,15 @@ final class MailFiles {
     private final Path root;
     private final String rootName;
     private final boolean mtime;
+    private final Optional<TableDates.Order> dates;
     private Optional<Set<List<String>>> subscriptions = Optional.empty();
 
     private interface Step {
         void run() throws IOException;
     }
 
-    private MailFiles(MailSink sink, Path root, String rootName, boolean mtime) {
+    private MailFiles(MailSink sink, Path root, String rootName, boolean mtime, Optional<TableDates.Order> dates) {
+        this.dates = dates;
         this.sink = sink;
         this.root = root;
         this.rootName = rootName;
@@ -52,7 +60,7 @@ final class MailFiles {
 
     static void read(Path given, FileImport.Options options, MailSink sink) throws IOException {
         Path path = given.toRealPath();
-        MailFiles files = new MailFiles(sink, path, given.toString(), options.mtime());
+        MailFiles files = new MailFiles(sink, path, given.toString(), options.mtime(), options.dates());
         files.attempt(path, () -> {
             if (Files.isDirectory(path)) {
                 files.directory(path, List.of());
@@ -77,7 +85,7 @@ final class MailFiles {
         if (DboxCopy.recognises(directory)) {
             try (DboxCopy copy = new DboxCopy()) {
                 Path maildir = copy.convert(directory, complaint -> sink.skipped(where(directory), complaint));
-                new MailFiles(sink, maildir, where(directory), true).directory(maildir, levels);
+                new MailFiles(sink, maildir, where(directory), true, dates).directory(maildir, levels);
             }
             return;
         }
@@ -96,7 +104,11 @@ final class MailFiles {
             attempt(entry, () -> {
                 if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
                     FileKind kind = kind(entry);
-                    if (maildir && kind != FileKind.HOUSEKEEPING) {
+                    if (maildir
+                            && (kind == FileKind.MESSAGE
+                                    || kind == FileKind.MBOX
+                                    || kind == FileKind.PST
+                                    || kind == FileKind.ZIP)) {
                         throw new IOException("in a Maildir, only files in cur and new are mail");
                     } else if (kind == FileKind.MESSAGE) {
                         messages.add(entry);
@@ -130,6 +142,27 @@ final class MailFiles {
             }
             case PST -> PstReader.read(file, where(file), levels, sink);
             case ZIP -> zip(file, levels);
+            case CALENDAR -> {
+                try (InputStream in = PackedFile.open(file)) {
+                    CalendarFile.read(
+                            in, where(file), CollectionFiles.described(file, CollectionId.Type.CALENDAR), sink.items());
+                }
+            }
+            case CARDS -> {
+                try (InputStream in = PackedFile.open(file)) {
+                    CardFile.read(
+                            in,
+                            where(file),
+                            CollectionFiles.described(file, CollectionId.Type.ADDRESS_BOOK),
+                            sink.items());
+                }
+            }
+            case TABLE -> ContactTable.read(() -> PackedFile.open(file), where(file), dates, sink.items());
+            case RECORDS -> {
+                try (InputStream in = PackedFile.open(file)) {
+                    CollectionFiles.readRecords(in, where(file), sink.items());
+                }
+            }
             case HOUSEKEEPING -> {}
         }
     }
@@ -144,7 +177,7 @@ final class MailFiles {
                     && Files.exists(top.resolve("Categories.xml"))) {
                 throw new IOException(FileKind.OLM);
             }
-            MailFiles files = new MailFiles(sink, top, where(file), mtime);
+            MailFiles files = new MailFiles(sink, top, where(file), mtime, dates);
             List<Path> entries = list(top).stream()
                     .filter(entry -> !NO_MAIL.matcher(FileNames.of(entry)).matches())
                     .toList();

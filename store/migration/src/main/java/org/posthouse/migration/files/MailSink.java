@@ -2,6 +2,7 @@ package org.posthouse.migration.files;
 
 import java.io.IOException;
 import java.util.List;
+import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action.Stamp;
 
@@ -29,6 +30,9 @@ public interface MailSink {
 
     /// A message of Google Takeout: its labels decide where it goes, not the current folder.
     void labelled(List<String> labels, Flags flags, Stamp date, SpooledMessage message);
+
+    /// Takes events, tasks and contacts.
+    ItemImport items();
 
     /// Something is left out that a person should look at.
     void skipped(String where, String why);

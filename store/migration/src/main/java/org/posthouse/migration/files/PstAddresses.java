@@ -51,7 +51,7 @@ final class PstAddresses {
         return address.matches() ? Optional.of(address.group(1)) : Optional.empty();
     }
 
-    private Optional<String> find(String id, String name) {
+    Optional<String> find(String id, String name) {
         return (X500.matcher(id).matches() ? lookUp(id) : within(id)).or(() -> within(name));
     }
 

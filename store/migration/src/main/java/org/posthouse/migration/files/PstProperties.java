@@ -24,13 +24,22 @@ final class PstProperties {
         return (Integer) call(PSTObject.class, item, "getIntItem", List.of(int.class), property);
     }
 
+    static int number(PSTRecipient recipient, int property) throws IOException {
+        return (Integer) call(PSTRecipient.class, recipient, "getInt", List.of(int.class), property);
+    }
+
     /// The library takes 8-bit text without a code page for UTF-8.
     static String text(PSTObject item, int property) throws IOException {
+        return text(item, property, "windows-1252");
+    }
+
+    /// @param charset of such a text that is not UTF-8
+    static String text(PSTObject item, int property, String charset) throws IOException {
         List<Class<?>> types = List.of(int.class, int.class, String.class);
         String text = (String) call(PSTObject.class, item, "getStringItem", types, property, 0, null);
         return text.indexOf('\ufffd') < 0
                 ? text
-                : (String) call(PSTObject.class, item, "getStringItem", types, property, 0, "windows-1252");
+                : (String) call(PSTObject.class, item, "getStringItem", types, property, 0, charset);
     }
 
     /// Empty if there is none.
@@ -38,6 +47,29 @@ final class PstProperties {
         return call(PSTObject.class, item, "getBinaryItem", List.of(int.class), property) instanceof byte[] value
                 ? value
                 : new byte[0];
+    }
+
+    /// A value of any type as it is stored; empty if there is none.
+    static byte[] raw(PSTObject item, int property) throws IOException {
+        try {
+            Object value = ((Map<?, ?>) get(PSTObject.class.getDeclaredField("items"), item)).get(property);
+            if (value == null || !large(item, property)) {
+                return value == null
+                        ? new byte[0]
+                        : (byte[]) get(value.getClass().getField("data"), value);
+            }
+            Object apart = ((Map<?, ?>) get(PSTObject.class.getDeclaredField("localDescriptorItems"), item))
+                    .get(get(value.getClass().getField("entryValueReference"), value));
+            return (byte[]) call(apart.getClass(), apart, "getData", List.of());
+        } catch (ReflectiveOperationException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /// The number that a named property has in this file; -1 if no item has it.
+    static int named(PSTFile file, int longId, int propertySet) throws IOException {
+        return (Integer)
+                call(PSTFile.class, file, "getNameToIdMapItem", List.of(int.class, int.class), longId, propertySet);
     }
 
     /// Empty if there is none.

@@ -12,8 +12,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +28,9 @@ import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.files.SourceCollection;
+import org.posthouse.calendars.format.VComponent;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action.Stamp;
 import org.posthouse.wire.LogText;
@@ -36,6 +41,8 @@ final class PstReader {
     private static final int ROOT = 0x122;
     private static final Pattern NO_MAIL =
             Pattern.compile("(?i)IPM\\.(Contact|DistList|Appointment|Task|StickyNote|Activity)(\\..*)?");
+    /// Outlook's caches of recipients, which it does not show as contacts.
+    private static final Pattern CACHE = Pattern.compile("IPF\\.Contact\\.(RecipientCache|GalContacts|MOC\\..*)");
     private static final Pattern INTERNAL = Pattern.compile("(?i)IPM\\.(Microsoft\\.ScheduleData|Configuration)\\..*");
     /// Part of the keys of earlier imports' memos. [FileTargets] maps all other names.
     private static final Map<String, String> STANDARD_NAMES = Map.of(
@@ -106,7 +113,7 @@ final class PstReader {
                 .toList();
         if (!orphans.isEmpty()) {
             sink.note(where, "items without a readable folder go to Recovered: " + orphans.size());
-            items(orphans, FileNames.below(top, "Recovered"), false);
+            items(orphans, FileNames.below(top, "Recovered"), "");
         }
     }
 
@@ -137,19 +144,20 @@ final class PstReader {
                         "the folder counts " + folder.getContentCount() + " items, and " + items.size()
                                 + " were found");
             }
-            items(items, levels, folder.getContainerClass().equals("IPF.Note"));
+            items(items, levels, folder.getContainerClass());
             children.stream()
                     .filter(child -> PSTObject.getNodeType(child) == PSTObject.NID_TYPE_NORMAL_FOLDER)
                     .forEach(child -> folder(child, levels, depth + 1));
         });
     }
 
-    private void items(List<Integer> ids, List<String> levels, boolean mailFolder) throws IOException {
+    private void items(List<Integer> ids, List<String> levels, String folderClass) throws IOException {
+        boolean mailFolder = folderClass.equals("IPF.Note");
         AtomicBoolean begun = new AtomicBoolean(mailFolder);
         if (mailFolder) {
             sink.folder(levels, true, 0, 0);
         }
-        Map<String, Integer> others = new TreeMap<>();
+        Map<String, List<Integer>> others = new TreeMap<>();
         seen.addAll(ids);
         for (int id : ids) {
             String at = at(levels) + ", item " + id;
@@ -157,7 +165,8 @@ final class PstReader {
                 PSTMessage item = (PSTMessage) PSTObject.detectAndLoadPSTObject(file, id);
                 Matcher other = NO_MAIL.matcher(item.getMessageClass());
                 if (other.matches()) {
-                    others.merge(other.group(1), 1, Integer::sum);
+                    others.computeIfAbsent(other.group(1).toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
+                            .add(id);
                 } else if (!INTERNAL.matcher(item.getMessageClass()).matches()) {
                     if (!begun.get()) {
                         sink.folder(levels, true, 0, 0);
@@ -179,7 +188,55 @@ final class PstReader {
                 }
             });
         }
-        others.forEach((kind, count) -> sink.skipped(at(levels), "not mail: " + count + " of the kind " + kind));
+        boolean deleted = levels.size() > top.size() && levels.get(top.size()).equals("Trash");
+        if (!others.isEmpty() && (deleted || CACHE.matcher(folderClass).matches())) {
+            sink.note(at(levels), "deleted or cached items that are not mail are left out");
+        } else {
+            others(others, levels);
+        }
+    }
+
+    /// @param byKind in order, so that contacts come before the lists that name them
+    private void others(Map<String, List<Integer>> byKind, List<String> levels) throws IOException {
+        String title = levels.size() > top.size() ? levels.getLast() : "";
+        PstContacts contacts = new PstContacts();
+        for (var each : byKind.entrySet()) {
+            String kind = each.getKey();
+            boolean card = kind.equals("contact") || kind.equals("distlist");
+            if (!card && !kind.equals("appointment") && !kind.equals("task")) {
+                sink.skipped(
+                        at(levels),
+                        "notes and journal entries are not imported: "
+                                + each.getValue().size());
+                continue;
+            }
+            sink.items()
+                    .collection(SourceCollection.titled(
+                            card ? CollectionId.Type.ADDRESS_BOOK : CollectionId.Type.CALENDAR, title));
+            for (int id : each.getValue()) {
+                attempt(at(levels) + ", item " + id, () -> other(kind, id, at(levels) + ", item " + id, contacts));
+            }
+        }
+    }
+
+    private void other(String kind, int id, String place, PstContacts contacts) throws IOException, PSTException {
+        PstFileItem item = new PstFileItem(file, (PSTMessage) PSTObject.detectAndLoadPSTObject(file, id), addresses);
+        String at = place + " " + LogText.quoted(item.text(PstItem.SUBJECT));
+        try {
+            List<VComponent> made =
+                    switch (kind) {
+                        case "appointment" -> List.of(PstEvent.appointment(item));
+                        case "task" -> List.of(PstEvent.task(item));
+                        case "contact" -> List.of(contacts.contact(item));
+                        default -> contacts.list(item, why -> sink.skipped(at, why));
+                    };
+            for (VComponent one : made) {
+                sink.items().item(at, one);
+            }
+            item.files().forEach(name -> sink.skipped(at, "only its attachment " + LogText.quoted(name)));
+        } catch (IOException e) {
+            sink.skipped(at, FileReport.reason(e));
+        }
     }
 
     private void attempt(String at, Step step) {

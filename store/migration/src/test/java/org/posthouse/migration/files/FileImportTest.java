@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -72,8 +73,12 @@ class FileImportTest {
     }
 
     private FileReport run() throws IOException {
-        FileReport report =
-                FileImport.run(tree, mail, new FileImport.Options(into, dryRun, again, false, false, labels), _ -> {});
+        FileReport report = FileImport.run(
+                tree,
+                mail,
+                batch -> batch.refused("unexpected"),
+                new FileImport.Options(into, dryRun, again, false, false, labels, Optional.empty()),
+                _ -> {});
         assertThat(report.skipped()).isEmpty();
         return report;
     }

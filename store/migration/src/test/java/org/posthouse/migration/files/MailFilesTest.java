@@ -17,12 +17,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action.Stamp;
 import org.posthouse.migration.RemoteServer;
@@ -68,6 +70,12 @@ class MailFilesTest implements MailSink {
     }
 
     @Override
+    public ItemImport items() {
+        return new ItemImport(
+                batch -> batch.refused("unexpected"), new ItemImport.Options("", false, false), this::skipped);
+    }
+
+    @Override
     public void skipped(String where, String why) {
         skipped.add(where.replace(tree + "/", "") + ": " + why);
     }
@@ -82,7 +90,9 @@ class MailFilesTest implements MailSink {
 
     private List<Read> read(Path path) throws IOException {
         MailFiles.read(
-                path, new FileImport.Options("", false, false, false, false, RemoteServer.Labels.KEYWORDS), this);
+                path,
+                new FileImport.Options("", false, false, false, false, RemoteServer.Labels.KEYWORDS, Optional.empty()),
+                this);
         return read;
     }
 

@@ -1,0 +1,232 @@
+package org.posthouse.calendars.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.files.FileComponents.Part;
+import org.posthouse.calendars.format.EventTimes;
+import org.posthouse.calendars.format.InvalidItemException;
+import org.posthouse.calendars.format.TimeZones;
+import org.posthouse.calendars.format.VComponent;
+import org.posthouse.calendars.format.VProperty;
+
+/// Reads an `.ics` file into items (RFC 4791, 4.1). A series, its exceptions and its zones may be anywhere in the file,
+/// so the components wait in a temporary file, and only their places in memory.
+public final class CalendarFile {
+    private static final int COMPONENTS_MAX = 5 * UserCollections.ITEMS_MAX;
+    private static final int ZONES_CACHED = 20;
+    private static final List<String> TITLES =
+            List.of("X-WR-CALNAME", "NAME", "X-WR-CALDESC", "X-APPLE-CALENDAR-COLOR");
+    private static final Set<String> DATES = Set.of("DTSTART", "DTEND", "DUE", "RECURRENCE-ID", "EXDATE", "RDATE");
+
+    private final FileChannel spool;
+    private final String where;
+    private final ItemSink sink;
+    /// By kind and hash of the UID.
+    private final Map<String, List<Place>> items = new LinkedHashMap<>();
+    private final Map<String, Place> zones = new HashMap<>();
+    private final Map<String, Optional<VComponent>> cachedZones = new HashMap<>();
+    private final Map<String, String> titles = new HashMap<>();
+    private long spooled;
+
+    private record Place(int line, String name, long at, int bytes) {}
+
+    private CalendarFile(FileChannel spool, String where, ItemSink sink) {
+        this.spool = spool;
+        this.where = where;
+        this.sink = sink;
+    }
+
+    /// @param into where the items go; empty for the calendar that the file names
+    public static void read(InputStream in, String where, Optional<SourceCollection> into, ItemSink sink)
+            throws IOException {
+        try (FileChannel spool = FileChannel.open(
+                Files.createTempFile("posthouse-", ".ics"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            CalendarFile file = new CalendarFile(spool, where, sink);
+            file.scan(new FileComponents(in));
+            sink.collection(into.orElseGet(file::collection));
+            for (List<Place> places : file.items.values()) {
+                file.series(places);
+            }
+        }
+    }
+
+    private void scan(FileComponents components) throws IOException {
+        int count = 0;
+        for (var next = components.next(); next.isPresent(); next = components.next()) {
+            Part part = next.get();
+            if (++count > COMPONENTS_MAX) {
+                throw new IOException("it has more than " + COMPONENTS_MAX + " components; split it");
+            } else if (part.name().isEmpty()) {
+                property(part);
+            } else if (!part.fault().isEmpty()) {
+                sink.skipped(at(part.line()), part.fault());
+            } else {
+                try {
+                    note(part);
+                } catch (InvalidItemException e) {
+                    sink.skipped(at(part.line()), Part.cause(e));
+                }
+            }
+        }
+    }
+
+    private void property(Part part) throws IOException {
+        String[] line = part.text().split(":", 2);
+        String name = line[0].split(";", 2)[0].toUpperCase(Locale.ROOT);
+        String value = line.length < 2 ? "" : line[1].strip();
+        if (name.equals("VERSION") && value.equals("1.0")) {
+            throw new IOException("vCalendar 1.0 is not supported; export iCalendar (.ics) instead");
+        } else if (TITLES.contains(name)) {
+            titles.putIfAbsent(name, new VProperty(name, value).text());
+        } else if (name.equals("DTSTART")) {
+            sink.skipped(at(part.line()), "BEGIN:VEVENT is missing");
+        }
+    }
+
+    private SourceCollection collection() {
+        String title = titles.getOrDefault("X-WR-CALNAME", titles.getOrDefault("NAME", ""));
+        SourceCollection titled = SourceCollection.titled(CollectionId.Type.CALENDAR, title);
+        return SourceCollection.isUsual(title)
+                ? titled
+                : titled.withDescription(titles.getOrDefault("X-WR-CALDESC", ""))
+                        .withColour(titles.getOrDefault("X-APPLE-CALENDAR-COLOR", ""));
+    }
+
+    private void note(Part part) throws IOException {
+        VComponent component = part.parse();
+        byte[] text = part.text().getBytes(UTF_8);
+        Place place = new Place(part.line(), part.name(), spooled, text.length);
+        if (part.name().equals("VTIMEZONE")) {
+            component.first("TZID").ifPresent(id -> zones.putIfAbsent(id.text().strip(), place));
+        } else if (CollectionId.Type.CALENDAR.components().contains(part.name())) {
+            String key = part.name() + StoredItem.hash(uid(component));
+            items.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(place);
+        } else {
+            sink.skipped(at(part.line()), "a calendar cannot hold a " + part.name());
+        }
+        for (ByteBuffer rest = ByteBuffer.wrap(text); rest.hasRemaining(); ) {
+            spooled += spool.write(rest, spooled);
+        }
+    }
+
+    private static String uid(VComponent component) {
+        return component.value("UID").orElseGet(() -> ItemTexts.uid(component.text()));
+    }
+
+    private VComponent load(Place place) throws IOException {
+        ByteBuffer text = ByteBuffer.allocate(place.bytes);
+        while (text.hasRemaining()) {
+            if (spool.read(text, place.at + text.position()) < 0) {
+                throw new EOFException();
+            }
+        }
+        return VComponent.parse(new String(text.array(), UTF_8), place.name);
+    }
+
+    /// Of two versions of an occurrence, the higher SEQUENCE counts. Some programs give all their events one UID.
+    private void series(List<Place> places) throws IOException {
+        SortedMap<String, VComponent> parts = new TreeMap<>();
+        List<Place> others = new ArrayList<>();
+        long bytes = 0;
+        for (Place place : places) {
+            VComponent part = repaired(load(place));
+            String occurrence = part.value("RECURRENCE-ID").orElse("");
+            VComponent earlier = parts.get(occurrence);
+            bytes += earlier == null ? place.bytes : 0;
+            if (bytes > StoredItem.BYTES_MAX) {
+                sink.skipped(at(places.getFirst().line), "with its exceptions " + FileComponents.TOO_LARGE);
+                return;
+            } else if (earlier != null && occurrence.isEmpty() && sequence(part) == sequence(earlier)) {
+                others.add(place);
+            } else if (earlier == null || sequence(part) >= sequence(earlier)) {
+                parts.put(occurrence, part);
+            }
+        }
+        item(places.getFirst(), parts.values());
+        for (Place other : others) {
+            item(other, List.of(repaired(load(other))));
+        }
+    }
+
+    private static int sequence(VComponent part) {
+        return part.value("SEQUENCE")
+                .filter(text -> text.matches("\\d{1,9}"))
+                .map(Integer::parseInt)
+                .orElse(0);
+    }
+
+    /// Mends what strict readers refuse.
+    private static VComponent repaired(VComponent part) {
+        if (part.value("UID").isEmpty()) {
+            ItemTexts.set(part, new VProperty("UID", uid(part)));
+        }
+        if (part.value("DTSTAMP").isEmpty()) {
+            ItemTexts.set(
+                    part, new VProperty("DTSTAMP", part.value("LAST-MODIFIED").orElse(EventTimes.utc(Instant.EPOCH))));
+        }
+        part.properties()
+                .removeIf(
+                        each -> each.value().isBlank() && (each.name().equals("RRULE") || DATES.contains(each.name())));
+        part.properties()
+                .replaceAll(each -> DATES.contains(each.name()) && each.value().matches("[\\d,]++\\s*")
+                        ? new VProperty(
+                                each.name(),
+                                Map.of("VALUE", "DATE"),
+                                each.value().strip())
+                        : each);
+        return part;
+    }
+
+    private void item(Place first, Collection<VComponent> parts) throws IOException {
+        VComponent calendar = ItemTexts.calendar();
+        for (String id : parts.stream()
+                .flatMap(part -> part.properties().stream())
+                .flatMap(each -> each.parameter("TZID").stream())
+                .distinct()
+                .limit(ZONES_CACHED)
+                .toList()) {
+            zone(id).ifPresent(calendar.components()::add);
+        }
+        calendar.components().addAll(parts);
+        sink.item(at(first.line), calendar);
+    }
+
+    private Optional<VComponent> zone(String id) throws IOException {
+        if (!cachedZones.containsKey(id)) {
+            if (cachedZones.size() == ZONES_CACHED) {
+                cachedZones.clear();
+            }
+            cachedZones.put(id, zones.containsKey(id) ? Optional.of(load(zones.get(id))) : TimeZones.of(id));
+        }
+        return cachedZones.get(id);
+    }
+
+    private String at(int line) {
+        return where + ", line " + line;
+    }
+}

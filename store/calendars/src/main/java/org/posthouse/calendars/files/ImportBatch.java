@@ -1,0 +1,48 @@
+package org.posthouse.calendars.files;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+
+/// What an import stores in one log entry. Repeating it changes nothing.
+///
+/// @param items iCalendar or vCard, each with another UID
+/// @param removed UIDs that the source no longer has
+/// @param again whether items come back that were imported before and have been deleted here
+public record ImportBatch(
+        SourceCollection collection, List<String> items, List<String> removed, boolean dryRun, boolean again) {
+    /// With [#BYTES_MAX], keeps a batch within a log entry. A larger item goes alone.
+    public static final int ITEMS_MAX = 500;
+
+    public static final int BYTES_MAX = 512 << 10;
+
+    /// The way to [BatchImport#run].
+    public interface Owner {
+        Result apply(ImportBatch batch) throws IOException;
+    }
+
+    public enum Outcome {
+        ADDED,
+        UPDATED,
+        /// It is here, or was imported before.
+        KNOWN,
+        /// It has changed both there and here, and stays as it is here.
+        EDITED,
+        INVALID,
+        /// For a cause that is not the item's, such as the quota.
+        REFUSED
+    }
+
+    public record Verdict(Outcome outcome, String cause) {}
+
+    /// @param title of the collection here
+    /// @param verdicts one for each item
+    public record Result(String title, List<Verdict> verdicts, int removed) {}
+
+    public Result refused(String cause) {
+        return new Result(
+                SourceCollection.title(collection.settings()),
+                Collections.nCopies(items.size(), new Verdict(Outcome.REFUSED, cause)),
+                0);
+    }
+}

@@ -1,0 +1,319 @@
+package org.posthouse.migration.files;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.posthouse.calendars.files.ItemTexts;
+import org.posthouse.calendars.format.CalendarItems;
+import org.posthouse.calendars.format.EventTimes;
+import org.posthouse.calendars.format.VComponent;
+import org.posthouse.calendars.format.VProperty;
+import org.posthouse.calendars.format.WorkBudget;
+import org.posthouse.migration.files.PstItem.Person;
+import org.posthouse.migration.files.PstRecurrence.Change;
+
+/// Makes iCalendar of Outlook's appointments (MS-OXOCAL) and tasks (MS-OXOTASK).
+final class PstEvent {
+    private static final int IMPORTANCE = 0x0017;
+    private static final int SENSITIVITY = 0x0036;
+    private static final int MODIFIED = 0x3008;
+    private static final int TASK_STATUS = 0x8101;
+    private static final int TASK_PART_DONE = 0x8102;
+    private static final int TASK_START = 0x8104;
+    private static final int TASK_DUE = 0x8105;
+    private static final int TASK_COMPLETED = 0x810f;
+    private static final int TASK_PATTERN = 0x8116;
+    private static final int SEQUENCE = 0x8201;
+    private static final int BUSY = 0x8205;
+    private static final int LOCATION = 0x8208;
+    private static final int START = 0x820d;
+    private static final int END = 0x820e;
+    private static final int ALL_DAY = 0x8215;
+    private static final int PATTERN = 0x8216;
+    private static final int MEETING_STATE = 0x8217;
+    private static final int REPLACED_START = 0x8228;
+    private static final int REMINDER_MINUTES = 0x8501;
+    private static final int REMINDER_TIME = 0x8502;
+    private static final int REMINDER_SET = 0x8503;
+    private static final int PRIVATE = 0x8506;
+
+    private static final int MEETING = 1;
+    private static final int CANCELLED = 4;
+    private static final int ORGANIZER = 2;
+    private static final int REMOVED = 0x20;
+    private static final int USUAL_REMINDER = 0x5ae980e1;
+    private static final String FOREIGN_UID = "vCal-Uid\1\0\0\0";
+    private static final Change NONE =
+            new Change(PstRecurrence.ZERO, PstRecurrence.ZERO, PstRecurrence.ZERO, Map.of(), Map.of());
+
+    private final PstItem item;
+    private final VComponent calendar = ItemTexts.calendar();
+    private Optional<PstZone> zone = Optional.empty();
+
+    private PstEvent(PstItem item) {
+        this.item = item;
+    }
+
+    static VComponent appointment(PstItem item) throws IOException {
+        PstEvent event = new PstEvent(item);
+        byte[] pattern = item.binary(PATTERN);
+        if (pattern.length == 0) {
+            event.single();
+        } else {
+            event.series(new PstRecurrence(pattern));
+        }
+        return event.withUid();
+    }
+
+    static VComponent task(PstItem item) throws IOException {
+        PstEvent event = new PstEvent(item);
+        event.todo();
+        return event.withUid();
+    }
+
+    /// In UTC: Outlook keeps only one year's rule of a zone.
+    private void single() throws IOException {
+        Instant start = item.time(START).orElseThrow(() -> new IOException("it has no start"));
+        Instant end = item.time(END).filter(start::isBefore).orElse(start);
+        VComponent event = event(NONE, item);
+        if (item.number(ALL_DAY) == 0) {
+            add(event, "DTSTART", EventTimes.utc(start));
+            add(event, "DTEND", end.equals(start) ? "" : EventTimes.utc(end));
+        } else {
+            ZoneOffset offset = PstZone.of(item, false).map(PstZone::standard).orElse(ZoneOffset.UTC);
+            LocalDateTime first = nearestDay(start, offset);
+            event.properties().add(time("DTSTART", first, true));
+            long days = Math.max(1, ChronoUnit.DAYS.between(first, nearestDay(end, offset)));
+            event.properties().add(time("DTEND", first.plusDays(days), true));
+        }
+    }
+
+    /// For a midnight in a zone that may not be known.
+    static LocalDateTime nearestDay(Instant midnight, ZoneOffset about) {
+        return LocalDateTime.ofInstant(midnight, about).plusHours(13).truncatedTo(ChronoUnit.DAYS);
+    }
+
+    private void series(PstRecurrence pattern) throws IOException {
+        PstRecurrence.Times times = pattern.times();
+        boolean allDay = item.number(ALL_DAY) != 0;
+        zone = PstZone.of(item, true);
+        zone.ifPresent(found -> calendar.components().add(found.definition()));
+        VComponent event = event(NONE, item);
+        event.properties().add(time("DTSTART", pattern.firstDay.plusMinutes(times.startMinutes()), allDay));
+        if (times.endMinutes() > times.startMinutes()) {
+            event.properties().add(time("DTEND", pattern.firstDay.plusMinutes(times.endMinutes()), allDay));
+        }
+        add(event, "RRULE", rule(pattern, times.startMinutes(), allDay));
+        Set<LocalDate> changed = times.changes().stream()
+                .map(change -> change.original().toLocalDate())
+                .collect(Collectors.toSet());
+        pattern.deleted.stream()
+                .filter(day -> !changed.contains(day.toLocalDate()))
+                .forEach(day -> event.properties().add(time("EXDATE", day.plusMinutes(times.startMinutes()), allDay)));
+        NavigableMap<Instant, PstItem> details = new TreeMap<>();
+        for (PstItem each : item.exceptions()) {
+            each.time(REPLACED_START).ifPresent(start -> details.put(start, each));
+        }
+        for (Change change : times.changes()) {
+            // An earlier year's rule may differ by an hour; occurrences are a day apart.
+            Instant about = instant(change.original());
+            VComponent one = event(
+                    change,
+                    details
+                            .subMap(about.minus(Duration.ofHours(12)), about.plus(Duration.ofHours(12)))
+                            .values()
+                            .stream()
+                            .findFirst()
+                            .orElse(item));
+            boolean whole = number(change, PstRecurrence.ALL_DAY, ALL_DAY) != 0;
+            one.properties().add(time("RECURRENCE-ID", change.original(), allDay));
+            one.properties().add(time("DTSTART", change.start(), whole));
+            if (change.end().isAfter(change.start())) {
+                one.properties().add(time("DTEND", change.end(), whole));
+            }
+        }
+    }
+
+    /// UNTIL is in UTC if the start has a zone (RFC 5545, 3.3.10).
+    private String rule(PstRecurrence pattern, int startMinutes, boolean allDay) {
+        return pattern.rule
+                + pattern.lastDay
+                        .map(day -> day.plusMinutes(startMinutes))
+                        .map(last -> allDay || zone.isEmpty()
+                                ? time("UNTIL", last, allDay).value()
+                                : EventTimes.utc(instant(last)))
+                        .map(until -> ";UNTIL=" + until)
+                        .orElse("");
+    }
+
+    private Instant instant(LocalDateTime local) {
+        return new EventTimes(calendar, WorkBudget.ofItem())
+                .moment(time("DTSTART", local, false))
+                .instant();
+    }
+
+    private VProperty time(String name, LocalDateTime local, boolean allDay) {
+        return allDay
+                ? new VProperty(name, Map.of("VALUE", "DATE"), DateTimeFormatter.BASIC_ISO_DATE.format(local))
+                : new VProperty(
+                        name, zone.map(found -> Map.of("TZID", found.id())).orElse(Map.of()), PstZone.local(local));
+    }
+
+    private int number(Change change, int flag, int property) throws IOException {
+        return change.numbers().getOrDefault(flag, item.number(property));
+    }
+
+    /// @param details the item that may have another text and other attendees than the series
+    private VComponent event(Change change, PstItem details) throws IOException {
+        VComponent event = component(
+                "VEVENT", change.texts().getOrDefault(PstRecurrence.SUBJECT, item.text(PstItem.SUBJECT)), details);
+        text(event, "LOCATION", change.texts().getOrDefault(PstRecurrence.LOCATION, item.text(LOCATION)));
+        int busy = number(change, PstRecurrence.BUSY, BUSY);
+        int state = number(change, PstRecurrence.MEETING_STATE, MEETING_STATE);
+        add(event, "TRANSP", busy == 0 ? "TRANSPARENT" : "OPAQUE");
+        add(event, "STATUS", (state & CANCELLED) != 0 ? "CANCELLED" : busy == 1 ? "TENTATIVE" : "");
+        add(event, "SEQUENCE", Integer.toString(Math.max(0, item.number(SEQUENCE))));
+        if ((state & MEETING) != 0) {
+            List<Person> own = details.recipients();
+            people(event, own.isEmpty() ? item.recipients() : own);
+        }
+        if (number(change, PstRecurrence.REMINDER_SET, REMINDER_SET) != 0) {
+            int minutes = number(change, PstRecurrence.REMINDER_MINUTES, REMINDER_MINUTES);
+            alarm(
+                    event,
+                    new VProperty("TRIGGER", "-PT" + (minutes == USUAL_REMINDER ? 15 : Math.max(0, minutes)) + "M"));
+        }
+        return event;
+    }
+
+    private void people(VComponent event, List<Person> people) throws IOException {
+        Person organizer = people.stream()
+                .filter(each -> (each.flags() & ORGANIZER) != 0)
+                .findFirst()
+                .orElse(item.author());
+        event.properties().add(person("ORGANIZER", organizer, new LinkedHashMap<>()));
+        for (Person each : people) {
+            if ((each.flags() & (ORGANIZER | REMOVED)) == 0) {
+                Map<String, String> parameters = new LinkedHashMap<>();
+                parameters.compute("CUTYPE", (_, _) -> each.type() == 3 ? "RESOURCE" : null);
+                parameters.put("ROLE", each.type() == 2 ? "OPT-PARTICIPANT" : "REQ-PARTICIPANT");
+                parameters.put(
+                        "PARTSTAT",
+                        switch (each.response()) {
+                            case 2 -> "TENTATIVE";
+                            case 3 -> "ACCEPTED";
+                            case 4 -> "DECLINED";
+                            default -> "NEEDS-ACTION";
+                        });
+                event.properties().add(person("ATTENDEE", each, parameters));
+            }
+        }
+    }
+
+    /// Outlook's own exports write `invalid:nomail` too.
+    private static VProperty person(String name, Person person, Map<String, String> parameters) {
+        if (!person.name().isBlank()) {
+            parameters.put("CN", '"' + person.name().replace("^", "^^").replace("\"", "^'") + '"');
+        }
+        return new VProperty(
+                name,
+                parameters,
+                person.address().map(found -> "mailto:" + found).orElse("invalid:nomail"));
+    }
+
+    private void todo() throws IOException {
+        VComponent task = component("VTODO", item.text(PstItem.SUBJECT), item);
+        Optional<LocalDateTime> due = item.time(TASK_DUE).map(day -> nearestDay(day, ZoneOffset.UTC));
+        Optional<LocalDateTime> start = item.time(TASK_START).map(day -> nearestDay(day, ZoneOffset.UTC));
+        int status = item.number(TASK_STATUS);
+        byte[] recurs = item.binary(TASK_PATTERN);
+        if (recurs.length > 0 && status != 2 && due.isPresent()) {
+            PstRecurrence pattern = new PstRecurrence(recurs);
+            if (!pattern.sliding) {
+                start = start.or(() -> due);
+                add(task, "RRULE", rule(pattern, 0, true));
+            }
+        }
+        start.ifPresent(day -> task.properties().add(time("DTSTART", day, true)));
+        due.ifPresent(day -> task.properties().add(time("DUE", day, true)));
+        add(task, "STATUS", status == 2 ? "COMPLETED" : status == 1 ? "IN-PROCESS" : "NEEDS-ACTION");
+        byte[] done = item.binary(TASK_PART_DONE);
+        long percent = done.length == Double.BYTES
+                ? Math.round(100 * PstItem.little(done).getDouble())
+                : 0;
+        add(task, "PERCENT-COMPLETE", percent > 0 ? Long.toString(Math.min(percent, 100)) : "");
+        item.time(TASK_COMPLETED).ifPresent(time -> add(task, "COMPLETED", EventTimes.utc(time)));
+        if (item.number(REMINDER_SET) != 0) {
+            item.time(REMINDER_TIME)
+                    .ifPresent(time ->
+                            alarm(task, new VProperty("TRIGGER", Map.of("VALUE", "DATE-TIME"), EventTimes.utc(time))));
+        }
+    }
+
+    private VComponent component(String name, String subject, PstItem details) throws IOException {
+        VComponent component = new VComponent(name);
+        calendar.components().add(component);
+        add(component, "DTSTAMP", EventTimes.utc(item.time(MODIFIED).orElse(Instant.EPOCH)));
+        text(component, "SUMMARY", subject);
+        String body = details.text(PstItem.BODY);
+        text(component, "DESCRIPTION", body.isBlank() ? item.text(PstItem.BODY) : body);
+        add(
+                component,
+                "CATEGORIES",
+                item.categories().stream().map(ItemTexts::escape).collect(Collectors.joining(",")));
+        int sensitivity = item.number(SENSITIVITY);
+        add(
+                component,
+                "CLASS",
+                sensitivity == 2 || item.number(PRIVATE) != 0 ? "PRIVATE" : sensitivity == 3 ? "CONFIDENTIAL" : "");
+        add(component, "PRIORITY", item.number(IMPORTANCE) == 2 ? "1" : "");
+        return component;
+    }
+
+    private static void alarm(VComponent parent, VProperty trigger) {
+        parent.components()
+                .add(new VComponent(
+                        "VALARM",
+                        List.of(new VProperty("ACTION", "DISPLAY"), new VProperty("DESCRIPTION", "Reminder"), trigger),
+                        List.of()));
+    }
+
+    /// The UID that Outlook's invitations had, so that later updates find the event (MS-OXCICAL, 2.1.3.1.1.20.26).
+    private VComponent withUid() throws IOException {
+        byte[] global = item.binary(PstItem.GLOBAL_ID);
+        String octets = new String(global, ISO_8859_1);
+        String uid = octets.startsWith(FOREIGN_UID, 40)
+                ? octets.substring(40 + FOREIGN_UID.length()).replace("\0", "")
+                : HexFormat.of().withUpperCase().formatHex(global);
+        VProperty property =
+                new VProperty("UID", uid.isBlank() ? item.uid().orElse(ItemTexts.uid(calendar.text())) : uid);
+        CalendarItems.parts(calendar).forEach(part -> part.properties().addFirst(property));
+        return calendar;
+    }
+
+    private static void text(VComponent to, String name, String text) {
+        add(to, name, ItemTexts.escape(text.strip()));
+    }
+
+    private static void add(VComponent to, String name, String value) {
+        if (!value.isEmpty()) {
+            to.properties().add(new VProperty(name, value));
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package org.posthouse.migration.files;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.Month;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.posthouse.mail.Charsets;
+
+/// Outlook's pattern of a series (MS-OXOCAL, 2.2.1.44). Its times are on the wall clock of the series' zone.
+final class PstRecurrence {
+    static final LocalDateTime ZERO = LocalDateTime.of(1601, 1, 1, 0, 0);
+
+    static final int SUBJECT = 0x1;
+    static final int MEETING_STATE = 0x2;
+    static final int REMINDER_MINUTES = 0x4;
+    static final int REMINDER_SET = 0x8;
+    static final int LOCATION = 0x10;
+    static final int BUSY = 0x20;
+    static final int ALL_DAY = 0x80;
+
+    private static final int BODY = 0x200;
+    private static final List<String> DAYS = List.of("SU", "MO", "TU", "WE", "TH", "FR", "SA");
+    private static final int YEARLY = 0x200d;
+    private static final int ENDS_BY_DATE = 0x2021;
+    private static final int ENDS_BY_COUNT = 0x2022;
+    private static final int WITH_HIGHLIGHT = 0x3009;
+    /// Others count the months of the moon.
+    private static final Set<Integer> SOLAR_CALENDARS = Set.of(0, 1, 2, 3, 4, 5, 7, 9, 10, 11, 12);
+
+    /// Without its end.
+    final String rule;
+    /// Whether a task's next date counts from its completion.
+    final boolean sliding;
+    /// The days whose occurrence is deleted or changed.
+    final List<LocalDateTime> deleted;
+    final LocalDateTime firstDay;
+    /// Empty if it never ends.
+    final Optional<LocalDateTime> lastDay;
+
+    private final ByteBuffer in;
+
+    /// @param numbers and `texts`: what differs from the series, by its flag
+    record Change(
+            LocalDateTime start,
+            LocalDateTime end,
+            LocalDateTime original,
+            Map<Integer, Integer> numbers,
+            Map<Integer, String> texts) {}
+
+    /// What an appointment has beyond a task.
+    ///
+    /// @param startMinutes after an occurrence's midnight, like `endMinutes`
+    record Times(int startMinutes, int endMinutes, List<Change> changes) {}
+
+    /// @throws IOException if iCalendar has no such rule
+    PstRecurrence(byte[] pattern) throws IOException {
+        in = PstItem.little(pattern).position(4);
+        boolean yearly = in.getChar() == YEARLY;
+        int type = in.getChar();
+        if (!SOLAR_CALENDARS.contains((int) in.getChar()) || type > 4) {
+            throw new IOException("it recurs in a lunar calendar");
+        }
+        Month month = time(in.getInt()).getMonth();
+        int period = in.getInt();
+        sliding = in.getInt() != 0;
+        int days = type == 0 ? 0 : in.getInt();
+        int nth = type == 3 ? in.getInt() : 0;
+        int end = in.getInt();
+        in.getInt(); // The last day says the same as the count.
+        String weekStart = DAYS.get(in.getInt());
+        deleted = days();
+        var _ = days();
+        firstDay = time(in.getInt());
+        lastDay = Optional.of(time(in.getInt())).filter(_ -> end == ENDS_BY_DATE || end == ENDS_BY_COUNT);
+        String months =
+                yearly ? every("YEARLY", period / 12) + ";BYMONTH=" + month.getValue() : every("MONTHLY", period);
+        rule = switch (type) {
+            case 0 -> every("DAILY", period / (24 * 60));
+            case 1 -> every("WEEKLY", period) + ";BYDAY=" + weekdays(days) + ";WKST=" + weekStart;
+            case 3 -> months + nth(days, nth == 5 ? -1 : nth);
+            default -> months + monthDay(type == 4 ? 31 : days, yearly && month != Month.FEBRUARY);
+        };
+    }
+
+    private static String every(String frequency, int interval) {
+        return "FREQ=" + frequency + (interval > 1 ? ";INTERVAL=" + interval : "");
+    }
+
+    private static String weekdays(int bits) {
+        return IntStream.range(0, DAYS.size())
+                .filter(day -> (bits >> day & 1) != 0)
+                .mapToObj(DAYS::get)
+                .collect(Collectors.joining(","));
+    }
+
+    private static String nth(int bits, int nth) {
+        return ";BYDAY=" + (Integer.bitCount(bits) == 1 ? nth + weekdays(bits) : weekdays(bits) + ";BYSETPOS=" + nth);
+    }
+
+    /// Outlook takes the last day of a month that is too short, where iCalendar skips the month.
+    private static String monthDay(int day, boolean alwaysThere) {
+        if (day <= 28 || (alwaysThere && day < 31)) {
+            return ";BYMONTHDAY=" + day;
+        }
+        return ";BYMONTHDAY=" + (day > 30 ? "-1" : (day == 29 ? "28,29" : "28,29,30") + ";BYSETPOS=-1");
+    }
+
+    private static LocalDateTime time(int minutes) {
+        return ZERO.plusMinutes(Integer.toUnsignedLong(minutes));
+    }
+
+    private List<LocalDateTime> days() {
+        List<LocalDateTime> days = new ArrayList<>();
+        for (int count = in.getInt(); count > 0; count--) {
+            days.add(time(in.getInt()));
+        }
+        return days;
+    }
+
+    /// Reads the rest of an appointment's pattern, once.
+    Times times() {
+        in.getInt();
+        int version = in.getInt();
+        int start = in.getInt();
+        int end = in.getInt();
+        List<Change> changes = new ArrayList<>();
+        for (int count = in.getChar(); count > 0; count--) {
+            changes.add(change());
+        }
+        // Outlook 2000 ends here, and has no texts in Unicode.
+        if (in.remaining() > 2 * Integer.BYTES) {
+            skipBlock();
+            changes.forEach(change -> extend(change, version));
+        }
+        return new Times(start, end, changes);
+    }
+
+    private Change change() {
+        Change change =
+                new Change(time(in.getInt()), time(in.getInt()), time(in.getInt()), new TreeMap<>(), new TreeMap<>());
+        int flags = in.getChar();
+        for (int flag = 1; flag < BODY; flag <<= 1) {
+            if ((flags & flag) != 0 && (flag == SUBJECT || flag == LOCATION)) {
+                in.getChar();
+                change.texts.put(flag, text(in.getChar(), Charsets.UNSAID));
+            } else if ((flags & flag) != 0) {
+                change.numbers.put(flag, in.getInt());
+            }
+        }
+        return change;
+    }
+
+    private void extend(Change change, int version) {
+        if (version >= WITH_HIGHLIGHT) {
+            skipBlock();
+        }
+        skipBlock();
+        if (!change.texts.isEmpty()) {
+            in.position(in.position() + 3 * Integer.BYTES);
+            change.texts.replaceAll((_, _) -> text(2 * in.getChar(), StandardCharsets.UTF_16LE));
+            skipBlock();
+        }
+    }
+
+    private void skipBlock() {
+        int bytes = in.getInt();
+        in.position(in.position() + bytes);
+    }
+
+    private String text(int bytes, Charset charset) {
+        byte[] text = new byte[bytes];
+        in.get(text);
+        return new String(text, charset);
+    }
+}
