@@ -41,7 +41,7 @@ final class ExportCommand extends MailFilesCommand {
     @Option(names = "--folder", paramLabel = "FOLDER", description = "Only this folder and those below it.")
     private String folder = "";
 
-    @Option(names = "--held", description = "Export the deleted mail that a legal hold has preserved, instead.")
+    @Option(names = "--held", description = "Export what a legal hold has preserved, instead.")
     private boolean held;
 
     private boolean heldLeftOut;

@@ -76,6 +76,11 @@ public final class HeldItems {
         return new Usage(sizes.getCount(), sizes.getSum());
     }
 
+    /// Whether a stored key is one of theirs.
+    public static boolean covers(String storedKey) {
+        return storedKey.startsWith(VERSIONS.storedKey("")) || storedKey.startsWith(SIZES.storedKey(""));
+    }
+
     /// Reads them from any process.
     ///
     /// @param held the account of the preserved mail

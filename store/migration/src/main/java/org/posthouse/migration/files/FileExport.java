@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.posthouse.calendars.ExportedCollections;
+import org.posthouse.calendars.HeldItems;
 import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.mail.MailboxNames;
+import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.UserMail.Message;
 import org.posthouse.mailstore.records.RecordCodec;
@@ -59,8 +61,12 @@ public final class FileExport {
         }
         try (ExportTarget target = new ExportTarget(to, format == Format.ZIP)) {
             FileExport export = new FileExport(mail, target, progress);
-            FileReport report = export.write(
-                    folders, format == Format.MBOX, only.isEmpty() ? CollectionFiles.write(mail, target) : List.of());
+            List<ItemImport.Count> items = !only.isEmpty()
+                    ? List.of()
+                    : HeldMail.isAccount(mail.user())
+                            ? HeldItemFiles.write(mail, target)
+                            : CollectionFiles.write(mail, target);
+            FileReport report = export.write(folders, format == Format.MBOX, items);
             if (only.isEmpty() && format != Format.MBOX) { // among mbox files, readers would take it for a folder
                 export.records();
             }
@@ -104,7 +110,8 @@ public final class FileExport {
     }
 
     private void records() throws IOException {
-        Map<String, String> records = mail.permanentRecords(key -> !ExportedCollections.covers(key));
+        Map<String, String> records =
+                mail.permanentRecords(key -> !ExportedCollections.covers(key) && !HeldItems.covers(key));
         if (!records.isEmpty()) {
             target.text(
                     CollectionFiles.RECORDS,
