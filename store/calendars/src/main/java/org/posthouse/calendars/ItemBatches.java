@@ -7,7 +7,7 @@ import java.util.stream.Gatherer;
 
 /// Divides work on many items into log entries of a moderate size.
 public final class ItemBatches {
-    /// A batch may have one item more. So that one of 1 MB fits as well, even if JSON doubles it.
+    /// A larger item is a batch of its own. JSON can make a text six times as long.
     static final int BYTES = 256 << 10;
 
     private static final int ITEMS = 200;
@@ -29,9 +29,11 @@ public final class ItemBatches {
         return Gatherer.<T, Batch, List<T>>ofSequential(
                 Batch::new,
                 (batch, item, next) -> {
+                    long bytes = size.applyAsLong(item);
+                    boolean goOn = (batch.items.size() < ITEMS && batch.bytes + bytes <= BYTES) || batch.pass(next);
                     batch.items.add(item);
-                    batch.bytes += size.applyAsLong(item);
-                    return (batch.items.size() < ITEMS && batch.bytes < BYTES) || batch.pass(next);
+                    batch.bytes += bytes;
+                    return goOn;
                 },
                 (batch, next) -> {
                     boolean _ = batch.pass(next);

@@ -24,6 +24,8 @@ public record StoredCollection(UserCollections owner, CollectionId id, Collectio
     /// the last name, as an earlier release counted.
     private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{8})-(\\d{1,18})(?:([-.])((?:[0-9a-f]{2})++))?");
 
+    private static final int FOLDER_CHARS_MAX = 200;
+
     /// @param items by name; empty for one that was removed
     /// @param token to continue from
     public record Changes(Map<String, Optional<ItemSummary>> items, String token, boolean more) {}
@@ -42,7 +44,8 @@ public record StoredCollection(UserCollections owner, CollectionId id, Collectio
 
     /// Its name beside folders of mail.
     String folder() {
-        return (id.type() == CollectionId.Type.CALENDAR ? "Calendars/" : "Address books/") + displayName();
+        String folder = (id.type() == CollectionId.Type.CALENDAR ? "Calendars/" : "Address books/") + displayName();
+        return folder.substring(0, Math.min(folder.length(), FOLDER_CHARS_MAX));
     }
 
     private long version() {

@@ -12,12 +12,15 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.DeletedMail.Filter;
 import org.posthouse.mailstore.DeletedMail.Message;
 import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.apply.ActionRules;
 import org.posthouse.mailstore.records.RecordCodec;
+import org.posthouse.mailstore.records.Records;
 
 class DeletedItemsTest extends CollectionsFixture {
     private List<Message> list(Filter filter) {
@@ -111,6 +114,20 @@ class DeletedItemsTest extends CollectionsFixture {
         assertThat(names(TRIPS)).containsOnly("a", "b", "c", "d");
         change(change -> List.of("a", "b", "c", "d").forEach(name -> change.remove(TRIPS, name))); // over one entry
         assertThat(titles()).hasSize(5);
+    }
+
+    @Test
+    void aHeldCollectionCanBeDeletedWhateverItsNameAndItems() {
+        change(change -> change.configure(
+                TRIPS, CollectionSettings.defaults(TRIPS.type()).named("n".repeat(90_000))));
+        add(TRIPS, IntStream.range(0, 50).mapToObj(n -> "e" + n).toArray(String[]::new));
+        change(change -> change.put(TRIPS, "x", event("x", "\u0001".repeat(240_000))));
+        change(change -> change.put(TRIPS, "y", event("y", "\"".repeat(1_000_000))));
+        Action.Done _ = store.execute(CommandId.NONE, new Action.SetHold(user, true), Records.DEADLINE);
+
+        change(change -> change.delete(TRIPS));
+
+        assertThat(HeldItems.usage(store, user).messages()).isEqualTo(52);
     }
 
     @Test
