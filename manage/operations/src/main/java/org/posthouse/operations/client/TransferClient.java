@@ -67,11 +67,16 @@ public final class TransferClient {
 
     /// Stores a user's imported events and contacts, through failovers and moves.
     public static ImportBatch.Owner calendars(ClusterControl control, User user) {
+        AtomicReference<ClusterImage> known = new AtomicReference<>();
         return batch -> {
             for (long begun = System.nanoTime(); true; LockSupport.parkNanos(PAUSE.toNanos())) {
                 try {
-                    return store(control, user, batch);
+                    if (known.get() == null) {
+                        known.set(control.image());
+                    }
+                    return store(control, known.get(), user, batch);
                 } catch (IOException e) {
+                    known.set(null);
                     if (System.nanoTime() - begun > TransferService.OWNER_WITHIN.toNanos()) {
                         throw e;
                     }
@@ -80,11 +85,8 @@ public final class TransferClient {
         };
     }
 
-    private static ImportBatch.Result store(ClusterControl control, User user, ImportBatch batch) throws IOException {
-        ClusterImage image;
-        synchronized (control) {
-            image = control.image();
-        }
+    private static ImportBatch.Result store(ClusterControl control, ClusterImage image, User user, ImportBatch batch)
+            throws IOException {
         User now = image.directory().users().get(user.address());
         if (control.restricted() || now == null || !now.storedAs().equals(user.storedAs())) {
             return batch.refused("the user is gone, or the operator is restricted");

@@ -177,7 +177,7 @@ public final class ContactTable {
         }
         fields.add("NOTE", String.join("\n", rest));
         VComponent card = fields.card();
-        if (card.value("FN").isEmpty()) {
+        if (card.value("FN").orElse("").codePoints().allMatch(c -> c < 0x80 && !Character.isLetterOrDigit(c))) {
             sink.skipped(at, "it has no name, company, address or number");
         } else {
             sink.item(at, card);

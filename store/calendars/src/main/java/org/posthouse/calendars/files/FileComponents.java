@@ -119,11 +119,11 @@ final class FileComponents {
         StringBuilder line = new StringBuilder(ahead.stripLeading());
         String head = ahead.substring(0, Math.max(0, ahead.indexOf(':')));
         boolean quoted = head.contains(";") && QUOTED.matcher(head).find();
-        boolean soft = quoted && ahead.endsWith("=");
+        boolean soft = quoted && ahead.stripTrailing().endsWith("=");
         for (ahead = written(); ahead != null; ahead = written()) {
             String more;
             if (soft && !ahead.regionMatches(true, 0, "END:V", 0, 5)) {
-                line.setLength(line.length() - (line.length() > CHARS_MAX ? 0 : 1));
+                line.setLength(line.length() > CHARS_MAX ? line.length() : line.lastIndexOf("="));
                 more = ahead;
             } else if (ahead.isEmpty()) {
                 continue; // as after a conversion that doubled the line ends
@@ -138,7 +138,7 @@ final class FileComponents {
             } else {
                 break;
             }
-            soft = quoted && ahead.endsWith("=");
+            soft = quoted && ahead.stripTrailing().endsWith("=");
             line.append(line.length() > CHARS_MAX ? "" : more);
         }
         return line.toString();

@@ -113,7 +113,7 @@ class ItemFilesTest implements ItemSink {
 
     @Test
     void readsCardsAsPhonesWriteThem() throws IOException {
-        String old = "BEGIN:VCARD|VERSION:2.1|N;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:M=C3=|=BCller;Jo;;;"
+        String old = "BEGIN:VCARD|VERSION:2.1|N;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:M=C3= |=BCller;Jo;;;"
                 + "|NOTE;QUOTED-PRINTABLE;CHARSET=KOI8-R:=E4=C1, a;b=0D=0AC:\\new|ORG:Caf\u00e9|TEL;CELL;PREF:1"
                 + "|PHOTO;ENCODING=BASE64;JPEG:AAAA|  BBBB|CC==||AGENT:|BEGIN:VCARD|N:Other|END:VCARD|END:VCARD|";
         String group = "BEGIN:VCARD|VERSION:4.0|UID:g|FN:Gr\u00c3| \u00bcn|KIND:group|MEMBER:urn:uuid:1|END:VCARD";
