@@ -28,6 +28,7 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.monitoring.Monitoring;
 import org.posthouse.operations.ServedOperations;
+import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.ClusterFolder;
@@ -40,6 +41,7 @@ import org.posthouse.webmail.MailRoutes;
 import org.posthouse.webmail.RuleRoutes;
 import org.posthouse.webmail.WebPush;
 import org.posthouse.webmail.WebmailPages;
+import org.posthouse.webmail.calendar.CalendarLinkRoute;
 
 /// Wires a node to `admin` and `webmail`: answers the requests that an [HttpRelay] brings. The server is built at
 /// the first one.
@@ -50,6 +52,7 @@ final class NodeHttp implements LinkService {
     private final Monitoring monitoring;
     private final Tasks tasks;
     private final Access access;
+    private CalendarLinks calendarLinks; // once it is registered
     private HttpServer server;
 
     NodeHttp(ServingNode node, Access access, Monitoring monitoring) {
@@ -65,6 +68,7 @@ final class NodeHttp implements LinkService {
 
     void register(LinkServices services, WebType web) throws IOException {
         ClusterFolder.delete(node.workplace().dir()); // uploads that a crash has left
+        calendarLinks = web.calendarLinks();
         services.register(Tasks.KIND, LinkServices::nodes, tasks);
         services.register(HttpRelay.KIND, LinkServices::everyone, this);
         web.pushThrough(new WebPush(node::image, access, new DnsClient(this::nameServers, QUERY_MAX)));
@@ -105,6 +109,7 @@ final class NodeHttp implements LinkService {
                     new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE),
                     new AccountApi(node, operations, access),
                     new WebmailPages(),
+                    new CalendarLinkRoute(calendarLinks),
                     new AccessPages(node, operations, access),
                     new Console(node, operations, monitoring, new SessionCookie(access)::caller)));
         }

@@ -56,6 +56,7 @@ import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.resources.SystemAttendant;
+import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.services.AccessFile;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.AuditService;
@@ -80,6 +81,7 @@ import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
 import org.posthouse.services.people.NodeUsers;
+import org.posthouse.services.protocol.CalendarCluster;
 import org.posthouse.services.protocol.MailServices;
 import org.posthouse.services.protocol.ManageSieveType;
 import org.posthouse.services.protocol.NewsType;
@@ -112,6 +114,7 @@ import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
+import org.posthouse.webmail.calendar.IncomingInvitations;
 import org.posthouse.wire.TlsIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,14 +137,17 @@ public final class NodeProcess {
     private final CompletableFuture<NodeAgent> agent = new CompletableFuture<>();
     private final CompletableFuture<TransportType> transports = new CompletableFuture<>();
     private final CompletableFuture<AddressBook> addresses = new CompletableFuture<>();
-    private final Outgoing outgoing = new SieveRules(
-            new VacationReplies(
-                    new HourlyLimit(this::outgoing, () -> image().directory(), this::reportOverLimit),
-                    () -> image().directory(),
-                    InstantSource.system()),
-            this::image,
-            addresses::join,
-            Clock.system(ZoneId.systemDefault()));
+    private final CompletableFuture<CalendarScheduler> scheduler = new CompletableFuture<>();
+    private final Outgoing outgoing = new IncomingInvitations(
+            new SieveRules(
+                    new VacationReplies(
+                            new HourlyLimit(this::outgoing, () -> image().directory(), this::reportOverLimit),
+                            () -> image().directory(),
+                            InstantSource.system()),
+                    this::image,
+                    addresses::join,
+                    Clock.system(ZoneId.systemDefault())),
+            scheduler::join);
     private final TraceService trace;
     private final AgentCluster cluster = new AgentCluster(agent);
     private final Quarantines quarantines = new Quarantines(cluster);
@@ -279,8 +285,9 @@ public final class NodeProcess {
     }
 
     private WebType web(MailServices mail) {
-        WebType web = new WebType(
-                setup, mail, new WebSending(mail, ways(mail), this::image), this::quota, this::image, stores);
+        WebSending sending = new WebSending(mail, ways(mail), this::image);
+        scheduler.complete(CalendarCluster.scheduler(stores, this::image, sending));
+        WebType web = new WebType(setup, mail, sending, this::quota, this::image, stores, scheduler.join());
         web.serveOtherServers();
         return web;
     }

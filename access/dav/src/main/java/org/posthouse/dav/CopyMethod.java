@@ -3,6 +3,7 @@ package org.posthouse.dav;
 import java.util.Optional;
 import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.StoredItem;
+import org.posthouse.scheduling.share.SharedView;
 
 /// COPY and MOVE of an item (RFC 4918, 9.8 and 9.9).
 final class CopyMethod {
@@ -14,6 +15,9 @@ final class CopyMethod {
                 .orElseThrow(() -> new DavException(400, "the Destination header is missing")));
         if (!(source instanceof DavPath.Item from) || !(destination instanceof DavPath.Item to)) {
             throw new DavException(403, "only items can be copied or moved");
+        }
+        if (from.parent().isInbox() || to.shared().isPresent()) {
+            throw DavException.forbidden("items can be copied or moved only between your own collections");
         }
         boolean moves = request.method().equals("MOVE");
         boolean within = from.parent().id().equals(to.parent().id());
@@ -33,6 +37,7 @@ final class CopyMethod {
             PutMethod.requireFits(target, to, item, other -> other.equals(to.name()) || (moves && within));
             if (moves) {
                 change.remove(call.writable(from.parent(), 404).id(), from.name());
+                SharedView.removeAlarms(change, from.parent().id(), from.name());
             }
             change.put(target.id(), to.name(), item);
             return replaces ? 204 : 201;

@@ -1,57 +1,44 @@
 package org.posthouse.dav;
 
-import java.time.InstantSource;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.InvalidItemException;
 import org.posthouse.calendars.format.WorkBudget;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.MailSettings;
-import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.People;
+import org.posthouse.scheduling.SchedulingException;
+import org.posthouse.scheduling.ServerCalls;
+import org.posthouse.scheduling.share.Grants;
 
-/// Answers the DAV requests of one virtual server's users.
+/// Answers the DAV requests of the users whose mail this node owns.
 public final class Dav {
     /// Of a request's body.
     public static final int BODY_BYTES_MAX = 4 << 20;
 
     static final String ALLOW =
-            "OPTIONS, GET, HEAD, PUT, DELETE, COPY, MOVE, PROPFIND, PROPPATCH, REPORT, MKCOL, MKCALENDAR";
+            "OPTIONS, GET, HEAD, POST, PUT, DELETE, COPY, MOVE, PROPFIND, PROPPATCH, REPORT, MKCOL, MKCALENDAR";
 
-    private final Supplier<DirectoryImage> people;
-    private final BooleanSupplier listsPeople;
-    private final BooleanSupplier available;
+    private static final String ZONES = DavPath.ROOT + "timezones/";
+
     private final ToLongFunction<String> quotas;
-    private final InstantSource clock;
+    private final CalendarScheduler scheduler;
     private final DirectoryBooks directory = new DirectoryBooks();
 
     /// @param quotas of users, in bytes; 0 for none
-    /// @param listsPeople whether the directory is offered as an address book
-    /// @param available whether all nodes know calendars
-    public Dav(
-            ToLongFunction<String> quotas,
-            Supplier<DirectoryImage> people,
-            BooleanSupplier listsPeople,
-            BooleanSupplier available,
-            InstantSource clock) {
-        this.people = people;
-        this.listsPeople = listsPeople;
-        this.available = available;
+    public Dav(ToLongFunction<String> quotas, CalendarScheduler scheduler) {
         this.quotas = quotas;
-        this.clock = clock;
-    }
-
-    public static Dav of(ToLongFunction<String> quotas, Supplier<ClusterImage> image) {
-        return new Dav(
-                quotas,
-                () -> image.get().directory(),
-                () -> !image.get().settings().get(MailSettings.DIRECTORY_SEARCH).equals("off"),
-                () -> image.get().featureLevel() >= ClusterImage.CALENDARS_LEVEL,
-                InstantSource.system());
+        this.scheduler = scheduler;
+        scheduler
+                .calls()
+                .register(
+                        SharedRequest.TOPIC,
+                        (server, question) -> SharedRequest.Answer.of(answerGuest(server, question)));
     }
 
     /// The answer's body may still read the store, and counts only if writing it does not throw.
@@ -59,22 +46,51 @@ public final class Dav {
     /// @param user who has logged in
     /// @throws StoreException if the store cannot answer now
     public DavResponse answer(DavRequest request, String user, MailStore store) {
-        if (!available.getAsBoolean()) {
+        People people = scheduler.people();
+        if (people.featureLevel() < ClusterImage.CALENDARS_LEVEL) {
             return new DavException(503, "calendars and contacts are available once the upgrade is finished")
                     .response();
         }
-        UserCollections collections = UserCollections.open(store, user, clock);
-        DavCall call = new DavCall(
+        UserCollections collections = UserCollections.open(store, user, scheduler.clock());
+        return answer(call(request, user, collections, Optional.empty(), people))
+                .then(collections::confirm)
+                .with(
+                        "DAV",
+                        "1, 3, extended-mkcol, calendar-access, addressbook"
+                                + (people.schedule()
+                                        ? ", calendar-auto-schedule, calendar-proxy, calendarserver-sharing"
+                                        : ""));
+    }
+
+    /// The grant is checked here, where it is stored.
+    private DavResponse answerGuest(ServerCalls.Server server, SharedRequest.Question question) {
+        People people = scheduler.people();
+        User owner = people.storedAs(question.owner()).orElseThrow(StoreException::moving);
+        User reader = people.storedAs(question.reader()).orElseThrow(StoreException::moving);
+        UserCollections collections = server.open(owner, scheduler.clock());
+        String calendar =
+                DavPath.parse(question.path(), _ -> true).shared().orElseThrow().calendar();
+        return Grants.access(people, collections, owner, calendar, reader)
+                .map(access -> new Guest(owner, access, question.personal()))
+                .map(guest ->
+                        answer(call(question.request(), reader.address(), collections, Optional.of(guest), people)))
+                .orElseGet(() -> DavException.notFound().response())
+                .then(collections::confirm);
+    }
+
+    private DavCall call(
+            DavRequest request, String user, UserCollections collections, Optional<Guest> guest, People people) {
+        return new DavCall(
                 request,
                 user,
                 collections,
-                people.get(),
-                Optional.of(directory).filter(_ -> listsPeople.getAsBoolean()),
-                quotas.applyAsLong(user),
-                clock.instant(),
+                guest,
+                scheduler,
+                people,
+                Optional.of(directory).filter(_ -> !people.directorySearch().equals("off")),
+                quotas.applyAsLong(collections.user()),
+                scheduler.clock().instant(),
                 WorkBudget.ofRequest());
-        DavResponse response = answer(call);
-        return response.then(collections::confirm).with("DAV", "1, 3, extended-mkcol, calendar-access, addressbook");
     }
 
     private static DavResponse answer(DavCall call) {
@@ -82,6 +98,10 @@ public final class Dav {
             return dispatch(call);
         } catch (DavException e) {
             return e.response();
+        } catch (InvalidItemException e) {
+            return Dialect.CALDAV.refusal(e).response();
+        } catch (SchedulingException e) {
+            return refusal(e).response();
         } catch (WorkBudget.ExhaustedException e) {
             return new DavException(507, DavNames.dav("number-of-matches-within-limits"), e.getMessage()).response();
         } catch (StoreException e) {
@@ -93,16 +113,32 @@ public final class Dav {
         }
     }
 
+    private static DavException refusal(SchedulingException e) {
+        return switch (e.reason()) {
+            case TOO_LARGE -> Dialect.CALDAV.refusal("max-resource-size", e.getMessage());
+            case TOO_MANY_ATTENDEES -> Dialect.CALDAV.refusal("max-attendees-per-instance", e.getMessage());
+            case SEVERAL_ORGANIZERS -> Dialect.CALDAV.refusal("same-organizer-in-all-components", e.getMessage());
+            case ROOM_TAKEN -> new DavException(409, e.getMessage());
+        };
+    }
+
     private static DavResponse dispatch(DavCall call) {
 
         DavRequest request = call.request();
         if (request.path().startsWith("/.well-known/")) { // RFC 6764, 5; with 301, some clients drop the body
             return DavResponse.empty(307).with("Location", DavPath.ROOT);
         }
+        if (request.path().startsWith(ZONES) && request.method().equals("GET")) {
+            return GetMethod.zone(request.path().substring(ZONES.length()));
+        }
         DavPath path = call.path(request.path());
+        if (path.shared().isPresent() && call.guest().isEmpty()) {
+            return SharedRequest.run(call, path, path.shared().get());
+        }
         return switch (request.method()) {
             case "OPTIONS" -> DavResponse.empty(200).with("Allow", ALLOW);
             case "GET", "HEAD" -> GetMethod.run(call, path);
+            case "POST" -> PostMethod.run(call, path);
             case "PUT" -> PutMethod.run(call, path);
             case "DELETE" -> DeleteMethod.run(call, path);
             case "COPY", "MOVE" -> CopyMethod.run(call, path);

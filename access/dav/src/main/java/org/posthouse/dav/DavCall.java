@@ -4,57 +4,82 @@ import static org.posthouse.dav.DavNames.dav;
 
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.StoredCollection;
+import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.WorkBudget;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Addresses;
-import org.posthouse.directory.Directory;
-import org.posthouse.directory.Resolution;
+import org.posthouse.scheduling.CalendarEdit;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.People;
+import org.posthouse.scheduling.ScheduleInbox;
+import org.posthouse.scheduling.ScheduleTags;
+import org.posthouse.scheduling.share.CalendarAccess;
+import org.posthouse.scheduling.share.SharedView;
 
 /// One request, and what its user can reach.
 ///
-/// @param quotaBytes 0 for none
+/// @param collections the user's own, or those of the colleague whose `guest` the user is
+/// @param quotaBytes of whose they are; 0 for none
 record DavCall(
         DavRequest request,
         String user,
         UserCollections collections,
-        DirectoryImage people,
+        Optional<Guest> guest,
+        CalendarScheduler scheduler,
+        People everybody,
         Optional<DirectoryBooks> directory,
         long quotaBytes,
         Instant now,
         WorkBudget budget) {
-    /// Clients keep their URLs when a user is renamed.
-    DavPath path(String url) {
 
-        return DavPath.parse(
-                url,
-                named -> named.equals(user)
-                        || Addresses.canonical(named)
-                                .map(people::unaliased)
-                                .map(people::currentAddress)
-                                .filter(user::equals)
-                                .isPresent());
+    DirectoryImage people() {
+        return everybody.directory();
     }
 
-    /// Whether mail to an address reaches this user alone.
+    /// Empty until all nodes know scheduling and sharing.
+    Optional<User> account() {
+        return Optional.ofNullable(people().users().get(user)).filter(_ -> everybody.schedule());
+    }
+
+    DavPath path(String url) {
+        return DavPath.parse(url, this::isUser);
+    }
+
+    /// Clients keep their URLs when a user is renamed.
+    boolean isUser(String named) {
+        return named.equals(user)
+                || Addresses.canonical(named)
+                        .map(people()::unaliased)
+                        .map(people()::currentAddress)
+                        .filter(user::equals)
+                        .isPresent();
+    }
+
+    /// Whether an address is that of the calendars' owner.
     boolean isOwnAddress(String address) {
-        return Directory.resolve(people.withoutForwards(), address) instanceof Resolution.Local local
-                && local.users().stream()
-                        .map(DirectoryImage.User::address)
-                        .toList()
-                        .equals(List.of(user));
+        return everybody.identity(address).equals(collections.user());
     }
 
     DavResource resource(DavPath path) {
+        if (path instanceof DavPath.Principal principal
+                && !isUser(principal.user())
+                && DavPrincipals.find(this, principal).isEmpty()) {
+            throw DavException.forbidden("this is not your account");
+        }
+        if (path instanceof DavPath.Proxies && account().isEmpty()) {
+            throw DavException.notFound();
+        }
         return switch (path) {
-            case DavPath.Signpost _, DavPath.Principal _, DavPath.Home _ -> new DavResource.Plain(path);
+            case DavPath.Signpost _, DavPath.Principal _, DavPath.Proxies _, DavPath.Home _ ->
+                new DavResource.Plain(path);
             case DavPath.Collection collection -> collection(collection).orElseThrow(DavException::notFound);
             case DavPath.Item item ->
                 collection(item.parent())
@@ -64,30 +89,113 @@ record DavCall(
     }
 
     Optional<DavResource.Collection> collection(DavPath.Collection path) {
-        if (path.isDirectory()) {
-            return directory.map(books -> new DavResource.Collection(
-                    path, CollectionSettings.defaults(path.dialect().type), books.of(people, user)));
+        CollectionSettings defaults = CollectionSettings.defaults(path.dialect().type);
+        if (guest.isEmpty() && path.isDirectory()) {
+            return directory.map(books -> new DavResource.Collection(path, defaults, books.of(people(), user)));
         }
-        return collections.find(path.id()).map(found -> new DavResource.Collection(path, found.settings(), found));
+        if (guest.isEmpty() && (path.isInbox() || path.isOutbox())) {
+            return account()
+                    .map(_ -> new DavResource.Collection(
+                            path, defaults, path.isInbox() ? new ScheduleInbox(collections) : new NoItems("")));
+        }
+        return stored(path).map(found -> guest.map(visitor ->
+                        visitor.sees(path, found.settings(), view(found).orElseThrow()))
+                .orElseGet(() -> new DavResource.Collection(path, found.settings(), found)));
+    }
+
+    /// A guest reaches only the calendar that the request is for, and whose grant was checked.
+    Optional<StoredCollection> stored(DavPath.Collection path) {
+        boolean reachable = guest.isEmpty()
+                ? path.shared().isEmpty()
+                : path.shared().equals(path(request.path()).shared());
+        return reachable ? collections.find(path.id()) : Optional.empty();
+    }
+
+    /// Empty for the owner.
+    Optional<SharedView> view(StoredCollection calendar) {
+        return guest.map(
+                visitor -> new SharedView(calendar, account().orElseThrow().storedAs(), visitor.access()));
     }
 
     /// @param missing the status if there is none
     StoredCollection writable(DavPath.Collection path, int missing) {
-        if (path.isDirectory()) {
-            throw DavException.forbidden("the directory is read-only");
+        if (!path.isStored()) {
+            throw DavException.forbidden(
+                    path.isDirectory() ? "the directory is read-only" : "only the server stores messages here");
         }
-        return collections
-                .find(path.id())
-                .orElseThrow(() -> new DavException(missing, "there is no collection " + path.name()));
+        return stored(path).orElseThrow(() -> new DavException(missing, "there is no collection " + path.name()));
+    }
+
+    /// Checks that the user may replace or delete an item, and has seen it as it is.
+    ///
+    /// @return whether replies were noted since the user read it
+    boolean requireCurrent(StoredCollection collection, DavPath.Item path, Optional<StoredItem> old) {
+        Optional<SharedView> view = view(collection);
+        if (view.filter(seen -> !seen.mayChange(old)).isPresent()) {
+            throw DavException.forbidden(
+                    guest.orElseThrow().access() == CalendarAccess.READ
+                            ? "you may only read this calendar"
+                            : "this event is private");
+        }
+        request.requirePreconditions(old.map(item -> view.map(seen -> seen.summary(path.name(), item.summary()))
+                .orElse(item.summary())
+                .etag()));
+        Optional<String> given = request.header("If-Schedule-Tag-Match").map(tag -> tag.replace("\"", ""));
+        if (given.isPresent()
+                && !given.equals(old.map(item -> ScheduleTags.of(
+                        collections,
+                        collection.id(),
+                        path.name(),
+                        item.summary().etag())))) {
+            throw new DavException(412, "it has changed since you read it");
+        }
+        return given.isPresent()
+                && !given.get().equals(old.orElseThrow().summary().etag());
+    }
+
+    /// Of an event that has an organizer, in quotation marks.
+    Optional<String> scheduleTag(DavPath.Item path) {
+        return account()
+                .filter(_ -> path.parent().dialect() == Dialect.CALDAV)
+                .flatMap(_ -> stored(path.parent()))
+                .flatMap(calendar -> calendar.item(path.name()))
+                .filter(item -> CalendarEdit.mayBeMeeting(item.text()))
+                .map(item -> '"'
+                        + ScheduleTags.of(
+                                collections,
+                                path.parent().id(),
+                                path.name(),
+                                item.summary().etag())
+                        + '"');
+    }
+
+    private Optional<User> owner() {
+        return account().map(self -> guest.map(Guest::owner).orElse(self));
+    }
+
+    /// Empty where nothing is scheduled.
+    Optional<CalendarEdit> edit(DavPath.Collection path, CollectionChange change) {
+        return owner().filter(_ -> path.dialect() == Dialect.CALDAV)
+                .map(owner -> new CalendarEdit(
+                        scheduler, collections, change, owner, account().orElseThrow()));
     }
 
     /// Carries out the request once, and within the user's quota.
     ///
     /// @param decide returns the status
     int change(ToIntFunction<CollectionChange> decide) {
+        return change("", decide);
+    }
+
+    /// The same for one of several steps.
+    int change(String step, ToIntFunction<CollectionChange> decide) {
         String key = String.join(
-                " ", request.id(), request.method(), request.path(), Integer.toString(Arrays.hashCode(request.body())));
-        return collections.change(key, change -> {
+                " ",
+                request.id() + step,
+                request.method(),
+                request.path(),
+                Integer.toString(Arrays.hashCode(request.body())));
+        int outcome = collections.change(key, change -> {
             int status = decide.applyAsInt(change);
             if (quotaBytes > 0
                     && change.addedBytes() > 0
@@ -96,5 +204,7 @@ record DavCall(
             }
             return status;
         });
+        owner().ifPresent(owner -> scheduler.dispatcher().wake(owner));
+        return outcome;
     }
 }

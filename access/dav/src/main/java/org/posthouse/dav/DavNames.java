@@ -19,6 +19,10 @@ final class DavNames {
         return new QName(CALDAV, name);
     }
 
+    static QName apple(String name) {
+        return new QName(APPLE, name);
+    }
+
     static QName card(String name) {
         return new QName(CARDDAV, name);
     }

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionId;
+import org.posthouse.scheduling.share.CalendarAccess;
+import org.posthouse.scheduling.share.SharedName;
 
 /// What a URL names, whether it exists or not.
 sealed interface DavPath {
@@ -19,6 +21,11 @@ sealed interface DavPath {
 
     String href();
 
+    /// If it is a colleague's calendar, or in one.
+    default Optional<SharedName> shared() {
+        return Optional.empty();
+    }
+
     /// `/`, the root, or a folder in the root: only a way to the principal.
     record Signpost(String href) implements DavPath {}
 
@@ -26,6 +33,22 @@ sealed interface DavPath {
         @Override
         public String href() {
             return ROOT + PRINCIPALS + "/" + encode(user) + "/";
+        }
+    }
+
+    /// The group of a user's delegates.
+    record Proxies(String user, CalendarAccess access) implements DavPath {
+        static Stream<Proxies> of(String user) {
+            return Stream.of(new Proxies(user, CalendarAccess.READ), new Proxies(user, CalendarAccess.WRITE));
+        }
+
+        String name() {
+            return access == CalendarAccess.READ ? "calendar-proxy-read" : "calendar-proxy-write";
+        }
+
+        @Override
+        public String href() {
+            return new Principal(user).href() + name() + "/";
         }
     }
 
@@ -42,9 +65,35 @@ sealed interface DavPath {
 
     record Collection(Dialect dialect, String name, String href) implements DavPath {
         static final String DIRECTORY = "directory";
+        static final String INBOX = "_inbox";
+        static final String OUTBOX = "_outbox";
 
+        /// Among its owner's.
         CollectionId id() {
-            return new CollectionId(dialect.type, name);
+            return new CollectionId(
+                    dialect.type, shared().map(SharedName::calendar).orElse(name));
+        }
+
+        @Override
+        public Optional<SharedName> shared() {
+            return dialect == Dialect.CALDAV ? SharedName.parse(name) : Optional.empty();
+        }
+
+        boolean isInbox() {
+            return dialect == Dialect.CALDAV && name.equals(INBOX);
+        }
+
+        boolean isOutbox() {
+            return dialect == Dialect.CALDAV && name.equals(OUTBOX);
+        }
+
+        boolean isOwnCalendar() {
+            return dialect == Dialect.CALDAV && isStored() && shared().isEmpty();
+        }
+
+        /// Whether it has a history, and so sync tokens.
+        boolean isStored() {
+            return !isDirectory() && !isInbox() && !isOutbox();
         }
 
         boolean isDirectory() {
@@ -60,6 +109,11 @@ sealed interface DavPath {
         @Override
         public String href() {
             return parent.href + encode(name);
+        }
+
+        @Override
+        public Optional<SharedName> shared() {
+            return parent.shared();
         }
     }
 
@@ -78,18 +132,24 @@ sealed interface DavPath {
         Optional<Dialect> dialect = Stream.of(Dialect.values())
                 .filter(each -> each.folder().equals(folder))
                 .findFirst();
-        int partsMax = dialect.isPresent() ? 5 : folder.equals(PRINCIPALS) ? 3 : 1;
+        int partsMax = dialect.isPresent() ? 5 : folder.equals(PRINCIPALS) ? 4 : 1;
         if (!parts.getFirst().equals("dav") || parts.size() > partsMax) {
             throw DavException.notFound();
         }
         if (parts.size() < 3) {
             return new Signpost("/" + String.join("/", parts) + "/");
         }
+        if (dialect.isEmpty() && parts.size() == 3) {
+            return new Principal(parts.get(2));
+        }
         if (!isOwn.test(parts.get(2))) {
             throw DavException.forbidden("this is not your account");
         }
         if (dialect.isEmpty()) {
-            return new Principal(parts.get(2));
+            return Proxies.of(parts.get(2))
+                    .filter(each -> each.name().equals(parts.get(3)))
+                    .findFirst()
+                    .orElseThrow(DavException::notFound);
         }
         Home home = new Home(dialect.get(), parts.get(2));
         if (parts.size() == 3) {

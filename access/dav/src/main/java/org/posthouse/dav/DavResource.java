@@ -17,7 +17,13 @@ sealed interface DavResource {
     /// A signpost, principal or home.
     record Plain(DavPath path) implements DavResource {}
 
-    record Collection(DavPath.Collection path, CollectionSettings settings, ItemSource items) implements DavResource {
+    /// @param guest if it is a colleague's
+    record Collection(DavPath.Collection path, CollectionSettings settings, ItemSource items, Optional<Guest> guest)
+            implements DavResource {
+        Collection(DavPath.Collection path, CollectionSettings settings, ItemSource items) {
+            this(path, settings, items, Optional.empty());
+        }
+
         Optional<Item> item(String name) {
             return items.item(name)
                     .map(found -> new Item(this, path.child(name), found.summary(), Optional.of(found.text())));

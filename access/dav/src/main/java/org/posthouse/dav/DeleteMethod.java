@@ -1,29 +1,79 @@
 package org.posthouse.dav;
 
 import java.util.Optional;
+import org.posthouse.calendars.CollectionChange;
+import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.scheduling.CalendarEdit;
+import org.posthouse.scheduling.Outbox;
+import org.posthouse.scheduling.ScheduleInbox;
+import org.posthouse.scheduling.share.Grants;
+import org.posthouse.scheduling.share.SharedView;
 
-/// DELETE of an item or a collection (RFC 4918, 9.6).
+/// DELETE of an item or a collection (RFC 4918, 9.6). It cancels or declines meetings (RFC 6638, 3.2).
 final class DeleteMethod {
     private DeleteMethod() {}
 
     static DavResponse run(DavCall call, DavPath path) {
-        return DavResponse.empty(call.change(change -> {
-            if (path instanceof DavPath.Item item) {
-                StoredItem old =
-                        call.writable(item.parent(), 404).item(item.name()).orElseThrow(DavException::notFound);
-                call.request().requirePreconditions(Optional.of(old.summary().etag()));
-                change.remove(item.parent().id(), item.name());
-            } else if (path instanceof DavPath.Collection collection
-                    && !collection.id().isDefault()) {
-                call.request()
-                        .requirePreconditions(
-                                Optional.of(call.writable(collection, 404).tag()));
-                change.delete(collection.id());
-            } else {
-                throw DavException.forbidden("the default calendar and address book cannot be deleted");
-            }
+        if (path instanceof DavPath.Item item) {
+            return DavResponse.empty(call.change(change -> deleteItem(call, item, change)));
+        }
+        if (!(path instanceof DavPath.Collection collection) || collection.id().isDefault()) {
+            throw DavException.forbidden("the default calendar and address book cannot be deleted");
+        }
+        Optional<User> scheduling = call.account().filter(_ -> collection.isOwnCalendar());
+        scheduling.flatMap(_ -> call.stored(collection)).ifPresent(calendar -> withdrawAll(call, collection, calendar));
+        int status = call.change(change -> {
+            call.request()
+                    .requirePreconditions(
+                            Optional.of(call.writable(collection, 404).tag()));
+            change.delete(collection.id());
+            scheduling.ifPresent(owner -> Grants.remove(
+                    call.collections(),
+                    collection.name(),
+                    change,
+                    new Outbox(call.collections(), change, owner, call.now())));
             return 204;
-        }));
+        });
+        scheduling.ifPresent(_ -> SharedView.removeAlarms(call.collections(), collection.id()));
+        return DavResponse.empty(status);
+    }
+
+    private static int deleteItem(DavCall call, DavPath.Item path, CollectionChange change) {
+        if (path.parent().isInbox()) {
+            DavResource _ = call.resource(path);
+            new ScheduleInbox(call.collections()).remove(change, path.name());
+            return 204;
+        }
+        StoredCollection collection = call.writable(path.parent(), 404);
+        StoredItem old = collection.item(path.name()).orElseThrow(DavException::notFound);
+        boolean _ = call.requireCurrent(collection, path, Optional.of(old));
+        call.edit(path.parent(), change).ifPresent(edit -> {
+            edit.withdraw(collection.id(), path.name(), old, replies(call));
+            SharedView.removeAlarms(change, collection.id(), path.name());
+        });
+        change.remove(collection.id(), path.name());
+        return 204;
+    }
+
+    private static boolean replies(DavCall call) {
+        return !call.request().header("Schedule-Reply").orElse("T").equalsIgnoreCase("F");
+    }
+
+    private static void withdrawAll(DavCall call, DavPath.Collection path, StoredCollection calendar) {
+        call.request().requirePreconditions(Optional.of(calendar.tag()));
+        for (String name :
+                calendar.list(new TimeRange(call.now(), TimeRange.ALWAYS.end())).keySet()) {
+            calendar.item(name)
+                    .filter(item -> CalendarEdit.mayBeMeeting(item.text()))
+                    .ifPresent(item -> {
+                        int _ = call.change(name, change -> {
+                            call.edit(path, change).orElseThrow().withdraw(calendar.id(), name, item, replies(call));
+                            return 204;
+                        });
+                    });
+        }
     }
 }

@@ -5,8 +5,6 @@ import static org.posthouse.dav.DavNames.cal;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.function.Function;
-import org.posthouse.calendars.format.CalendarItems;
-import org.posthouse.calendars.format.EventTimes;
 import org.posthouse.calendars.format.FreeBusy;
 import org.posthouse.calendars.format.TimeRange;
 
@@ -19,15 +17,7 @@ final class FreeBusyReport {
         TimeRange range = QueryFilter.closedRange(
                 report.child(cal("time-range")).orElseThrow(() -> new DavException(400, "time-range is missing")));
         FreeBusy busy = new FreeBusy(range, call::isOwnAddress);
-        for (DavResource.Item item : calendar.list(range)) {
-            if (item.summary().component().equals("VEVENT")) {
-                item.loaded()
-                        .flatMap(DavResource.Item::text)
-                        .map(CalendarItems::parse)
-                        .ifPresent(event -> busy.add(
-                                event, new EventTimes(event, call.budget().forItem(), zone)));
-            }
-        }
+        busy.addAll(calendar.items(), _ -> true, call.budget(), zone);
         return DavResponse.text(200, Dialect.CALDAV.contentType(), busy.text(call.now()));
     }
 }

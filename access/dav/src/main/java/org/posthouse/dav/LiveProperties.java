@@ -1,5 +1,6 @@
 package org.posthouse.dav;
 
+import static org.posthouse.dav.DavNames.apple;
 import static org.posthouse.dav.DavNames.cal;
 import static org.posthouse.dav.DavNames.card;
 import static org.posthouse.dav.DavNames.dav;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import javax.xml.namespace.QName;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.scheduling.share.CalendarAccess;
 
 /// The properties that the server computes.
 final class LiveProperties {
@@ -44,25 +46,36 @@ final class LiveProperties {
                 dav("owner"),
                 (call, resource) -> resource.path() instanceof DavPath.Signpost
                         ? List.of()
-                        : href(new DavPath.Principal(call.user())));
-        ALL.put(dav("current-user-privilege-set"), (_, resource) -> privileges(resource.path()));
+                        : href(new DavPath.Principal(guest(resource)
+                                .map(each -> each.owner().address())
+                                .orElse(call.user()))));
+        ALL.put(dav("current-user-privilege-set"), (_, resource) -> privileges(resource));
         ALL.put(dav("supported-report-set"), (_, resource) -> ReportMethod.supported(resource.path()).stream()
                 .map(name -> XmlElement.of(dav("supported-report"), XmlElement.of(dav("report"), XmlElement.of(name))))
                 .toList());
         ALL.put(
                 dav("quota-used-bytes"),
-                (call, resource) -> resource instanceof DavResource.Item
-                        ? null
-                        : text(call.collections().usedBytes()));
+                (call, resource) ->
+                        resource instanceof DavResource.Item || guest(resource).isPresent()
+                                ? null
+                                : text(call.collections().usedBytes()));
         ALL.put(
                 dav("quota-available-bytes"),
-                (call, resource) -> resource instanceof DavResource.Item || call.quotaBytes() == 0
-                        ? null
-                        : text(Math.max(
-                                0, call.quotaBytes() - call.collections().usedBytes())));
+                (call, resource) ->
+                        resource instanceof DavResource.Item || guest(resource).isPresent() || call.quotaBytes() == 0
+                                ? null
+                                : text(Math.max(
+                                        0,
+                                        call.quotaBytes() - call.collections().usedBytes())));
 
-        ofPrincipal(dav("principal-URL"), call -> href(new DavPath.Principal(call.user())));
-        ofPrincipal(cal("calendar-user-address-set"), call -> List.of(XmlElement.href("mailto:" + call.user())));
+        ALL.put(
+                dav("principal-URL"),
+                (call, resource) -> resource.path() instanceof DavPath.Principal path
+                        ? href(new DavPath.Principal(address(call, path)))
+                        : null);
+        ALL.put(
+                cal("calendar-user-address-set"),
+                (call, resource) -> resource.path() instanceof DavPath.Principal path ? addresses(call, path) : null);
         ofPrincipal(
                 card("directory-gateway"),
                 call -> call.directory().isPresent()
@@ -72,11 +85,13 @@ final class LiveProperties {
         ofCollection(
                 new QName(DavNames.APPLE, "getctag"),
                 _ -> true,
-                each -> text(each.items().tag()));
+                each -> each.items().tag().isEmpty() ? null : text(each.items().tag()));
         ofCollection(
                 dav("sync-token"),
-                path -> !path.isDirectory(),
-                each -> text(SyncReport.TOKEN_PREFIX + each.items().tag()));
+                DavPath.Collection::isStored,
+                each -> each.items().tag().isEmpty()
+                        ? null
+                        : text(SyncReport.TOKEN_PREFIX + each.items().tag()));
         ofCollection(
                 cal("supported-calendar-component-set"),
                 path -> path.dialect() == Dialect.CALDAV,
@@ -99,12 +114,17 @@ final class LiveProperties {
         ofItem("getcontenttype", item -> item.dialect().contentType());
         ofItem("getcontentlength", item -> item.summary().bytes());
         ofItem("getlastmodified", LiveProperties::modified);
+        SchedulingProperties.addTo(ALL);
     }
 
     private LiveProperties() {}
 
     private static void ofPrincipal(QName name, Function<DavCall, List<?>> value) {
-        ALL.put(name, (call, resource) -> resource.path() instanceof DavPath.Principal ? value.apply(call) : null);
+        ALL.put(
+                name,
+                (call, resource) -> resource.path() instanceof DavPath.Principal path && call.isUser(path.user())
+                        ? value.apply(call)
+                        : null);
     }
 
     private static void ofCollection(
@@ -150,11 +170,41 @@ final class LiveProperties {
         return List.of(XmlElement.href(path.href()));
     }
 
+    private static Optional<Guest> guest(DavResource resource) {
+        return (resource instanceof DavResource.Item item ? item.parent() : resource)
+                        instanceof DavResource.Collection collection
+                ? collection.guest()
+                : Optional.empty();
+    }
+
+    private static String address(DavCall call, DavPath.Principal path) {
+        return DavPrincipals.find(call, path).map(DirectoryImage.User::address).orElse(call.user());
+    }
+
+    /// The user's own have the aliases too, by which a client knows that an invitation is for its user.
+    private static List<XmlElement> addresses(DavCall call, DavPath.Principal path) {
+        String user = address(call, path);
+        Stream<String> aliases = !call.isUser(user)
+                ? Stream.empty()
+                : call.people().aliases().values().stream()
+                        .filter(alias -> !alias.catchesAll() && alias.targets().equals(List.of(user)))
+                        .map(DirectoryImage.Alias::address);
+        return Stream.concat(
+                        Stream.of(XmlElement.href("mailto:" + user).with("preferred", "1")),
+                        aliases.map(alias -> XmlElement.href("mailto:" + alias)))
+                .toList();
+    }
+
     private static List<QName> types(DavPath path) {
         QName collection = dav("collection");
         return switch (path) {
             case DavPath.Signpost _, DavPath.Home _ -> List.of(collection);
             case DavPath.Principal _ -> List.of(collection, dav("principal"));
+            case DavPath.Proxies group -> List.of(dav("principal"), apple(group.name()));
+            case DavPath.Collection each when each.isInbox() -> List.of(collection, cal("schedule-inbox"));
+            case DavPath.Collection each when each.isOutbox() -> List.of(collection, cal("schedule-outbox"));
+            case DavPath.Collection each
+            when each.shared().isPresent() -> List.of(collection, cal("calendar"), apple("shared"));
             case DavPath.Collection each
             when each.isDirectory() -> List.of(collection, card("addressbook"), card("directory"));
             case DavPath.Collection each -> List.of(collection, each.dialect().name(each.dialect().collection));
@@ -164,27 +214,33 @@ final class LiveProperties {
 
     private static List<String> displayName(DavCall call, DavResource resource) {
         return switch (resource.path()) {
-            case DavPath.Principal _ ->
-                text(Optional.ofNullable(call.people().users().get(call.user()))
+            case DavPath.Principal path ->
+                text(Optional.ofNullable(call.people().users().get(address(call, path)))
                         .map(DirectoryImage.User::displayName)
                         .filter(name -> !name.isEmpty())
-                        .orElse(call.user()));
+                        .orElse(address(call, path)));
             case DavPath.Collection each
             when each.id().isDefault() -> text(each.dialect() == Dialect.CALDAV ? "Calendar" : "Contacts");
             case DavPath.Collection each -> text(each.isDirectory() ? "Directory" : each.name());
-            case DavPath.Signpost _, DavPath.Home _, DavPath.Item _ -> null;
+            case DavPath.Signpost _, DavPath.Proxies _, DavPath.Home _, DavPath.Item _ -> null;
         };
     }
 
-    private static List<XmlElement> privileges(DavPath path) {
-        boolean writable =
-                switch (path) {
+    private static List<XmlElement> privileges(DavResource resource) {
+        boolean writable = guest(resource)
+                        .filter(guest -> guest.access() == CalendarAccess.READ)
+                        .isEmpty()
+                && switch (resource.path()) {
                     case DavPath.Signpost _, DavPath.Principal _ -> false;
-                    case DavPath.Home _ -> true;
+                    case DavPath.Home _, DavPath.Proxies _ -> true;
                     case DavPath.Collection each -> !each.isDirectory();
                     case DavPath.Item item -> !item.parent().isDirectory();
                 };
-        Stream<QName> reading = Stream.of(dav("read"), dav("read-current-user-privilege-set"), cal("read-free-busy"));
+        Stream<QName> reading = Stream.concat(
+                Stream.of(dav("read"), dav("read-current-user-privilege-set"), cal("read-free-busy")),
+                resource.path() instanceof DavPath.Collection path && path.isOutbox()
+                        ? Stream.of(cal("schedule-send"))
+                        : Stream.empty());
         Stream<QName> writing = Stream.of("write", "write-properties", "write-content", "bind", "unbind")
                 .filter(_ -> writable)
                 .map(DavNames::dav);

@@ -34,7 +34,7 @@ final class MkcolMethod {
                     403, XmlElement.of(calendar ? cal("mkcalendar-response") : dav("mkcol-response"), refusals));
         }
         return DavResponse.empty(call.change(change -> {
-            if (path.isDirectory() || call.collections().find(path.id()).isPresent()) {
+            if (!path.isStored() || call.collections().find(path.id()).isPresent()) {
                 throw new DavException(405, dav("resource-must-be-null"), "it exists already");
             }
             if (call.collections().all(dialect.type).size() >= UserCollections.COLLECTIONS_MAX) {

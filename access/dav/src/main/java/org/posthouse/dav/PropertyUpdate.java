@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.xml.namespace.QName;
@@ -32,6 +33,10 @@ final class PropertyUpdate {
         if (request.size() > PropertyRequest.ELEMENTS_MAX) {
             throw PropertyRequest.tooMany();
         }
+    }
+
+    boolean isOnly(QName name) {
+        return values.keySet().equals(Set.of(name));
     }
 
     /// Takes out one that can be set only when a collection is created.

@@ -2,8 +2,8 @@ package org.posthouse.dav;
 
 import static org.posthouse.dav.DavNames.dav;
 
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.posthouse.calendars.format.EventTimes;
@@ -35,16 +35,24 @@ final class PropfindMethod {
         if (resource instanceof DavResource.Collection collection) {
             return collection.list(TimeRange.ALWAYS).stream();
         }
+        if (resource.path() instanceof DavPath.Principal principal
+                && call.isUser(principal.user())
+                && call.account().isPresent()) {
+            return DavPath.Proxies.of(principal.user()).map(DavResource.Plain::new);
+        }
         if (!(resource.path() instanceof DavPath.Home home)) {
             return Stream.empty();
         }
-        return Stream.concat(
-                call.collections().all(home.dialect().type).stream()
-                        .map(each ->
-                                new DavResource.Collection(home.child(each.id().name()), each.settings(), each)),
-                Optional.of(home.child(DavPath.Collection.DIRECTORY))
-                        .filter(DavPath.Collection::isDirectory)
-                        .flatMap(call::collection)
-                        .stream());
+        Stream<DavResource.Collection> own = call.collections().all(home.dialect().type).stream()
+                .map(each -> new DavResource.Collection(home.child(each.id().name()), each.settings(), each));
+        Stream<DavResource.Collection> special = Stream.of(
+                        DavPath.Collection.DIRECTORY, DavPath.Collection.INBOX, DavPath.Collection.OUTBOX)
+                .map(home::child)
+                .filter(each -> !each.isStored())
+                .flatMap(each -> call.collection(each).stream());
+        List<DavResource.Collection> shared = home.dialect() == Dialect.CALDAV
+                ? SharedRequest.list(call, home).toList()
+                : List.of();
+        return Stream.of(own, shared.stream(), special).flatMap(each -> each);
     }
 }

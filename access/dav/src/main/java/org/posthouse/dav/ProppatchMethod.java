@@ -5,22 +5,60 @@ import static org.posthouse.dav.DavNames.dav;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.StoredCollection;
+import org.posthouse.scheduling.share.SharedCalendars;
+import org.posthouse.scheduling.share.SharedName;
 
 /// PROPPATCH (RFC 4918, 9.2). Only calendars and address books keep clients' properties.
 final class ProppatchMethod {
     private ProppatchMethod() {}
 
     static DavResponse run(DavCall call, DavPath path) {
-        PropertyUpdate update = new PropertyUpdate(call.request()
+        PropertyUpdate update = read(call);
+        return answer(path, apply(call, call.resource(path), update));
+    }
+
+    /// Of a colleague's calendar, for this user alone.
+    static DavResponse personalise(DavCall call, DavPath path, SharedName name) {
+        PropertyUpdate update = read(call);
+        List<XmlElement> refusals = update.refusals();
+        return answer(
+                path,
+                !refusals.isEmpty()
+                        ? refusals
+                        : update.allWith(call.change(change -> {
+                            var before = new CollectionSettings(
+                                    List.of(),
+                                    SharedCalendars.personal(call.collections(), name)
+                                            .properties());
+                            SharedCalendars.personalise(
+                                    change,
+                                    name,
+                                    new SharedCalendars.Personal(
+                                            update.appliedTo(before).properties(), false));
+                            return 200;
+                        })));
+    }
+
+    private static PropertyUpdate read(DavCall call) {
+        return new PropertyUpdate(call.request()
                 .xml()
                 .filter(root -> root.name().equals(dav("propertyupdate")))
                 .orElseThrow(() -> new DavException(400, "expected a propertyupdate element")));
-        return Multistatus.of(Stream.of(Multistatus.response(path.href(), apply(call, call.resource(path), update))));
+    }
+
+    private static DavResponse answer(DavPath path, List<XmlElement> propstats) {
+        return Multistatus.of(Stream.of(Multistatus.response(path.href(), propstats)));
     }
 
     private static List<XmlElement> apply(DavCall call, DavResource resource, PropertyUpdate update) {
-        if (!(resource.path() instanceof DavPath.Collection path) || path.isDirectory()) {
+        if (resource.path() instanceof DavPath.Proxies group && update.isOnly(DavPrincipals.MEMBERS)) {
+            List<XmlElement> done = update.allWith(200);
+            int _ = DavPrincipals.setDelegates(call, group, update.take(DavPrincipals.MEMBERS));
+            return done;
+        }
+        if (!(resource.path() instanceof DavPath.Collection path) || !path.isStored()) {
             return update.allWith(403);
         }
         List<XmlElement> refusals = update.refusals();

@@ -18,10 +18,14 @@ import org.posthouse.calendars.format.CalendarItems;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.InvalidItemException;
 import org.posthouse.calendars.format.ItemFacts;
+import org.posthouse.scheduling.CalendarEdit;
 
 /// PUT (RFC 4791, 5.3.2; RFC 6352, 6.3.2).
 final class PutMethod {
     private static final Pattern CHARSET = Pattern.compile("(?i)charset=\"?([\\w.:-]+)");
+
+    /// Added to the status that a repeat finds, if what is stored is not what was sent.
+    private static final int EDITED = 1000;
 
     private PutMethod() {}
 
@@ -31,21 +35,35 @@ final class PutMethod {
         }
         DavRequest request = call.request();
         StoredItem item = read(call, path.parent().dialect());
-        int status = call.change(change -> {
+        int outcome = call.change(change -> {
             StoredCollection collection = call.writable(path.parent(), 409);
             Optional<StoredItem> old = collection.item(path.name());
-            request.requirePreconditions(old.map(each -> each.summary().etag()));
+            boolean unseenReplies = call.requireCurrent(collection, path, old);
             if (old.filter(each -> !each.uid().equals(item.uid())).isPresent()) {
                 throw uidConflict(path, "the item at this address has another UID");
             }
             // A restore may bring back an item that was renamed since. Both stay editable.
             requireFits(collection, path, item, _ -> old.isPresent());
-            change.put(collection.id(), path.name(), item);
-            return old.isPresent() ? 204 : 201;
+            StoredItem owners = call.view(collection)
+                    .map(view -> view.save(change, path.name(), old, item.text()))
+                    .map(text -> StoredItem.of(text, CalendarItems.check(text), call.now()))
+                    .orElse(item);
+            StoredItem stored = call.edit(path.parent(), change)
+                    .map(edit -> edit.schedule(collection.id(), path.name(), old, owners, unseenReplies))
+                    .orElse(owners);
+            change.put(collection.id(), path.name(), stored);
+            return (old.isPresent() ? 204 : 201)
+                    + (stored.equals(item) && call.guest().isEmpty() ? 0 : EDITED);
         });
-        boolean asSent = Arrays.equals(item.text().getBytes(UTF_8), request.body()); // RFC 4791, 5.3.4
-        DavResponse response = DavResponse.empty(status);
-        return asSent ? response.with("ETag", '"' + item.summary().etag() + '"') : response;
+        boolean asSent =
+                outcome < EDITED && Arrays.equals(item.text().getBytes(UTF_8), request.body()); // RFC 4791, 5.3.4
+        DavResponse plain = DavResponse.empty(outcome % EDITED);
+        DavResponse response = asSent ? plain.with("ETag", '"' + item.summary().etag() + '"') : plain;
+        return CalendarEdit.mayBeMeeting(item.text())
+                ? call.scheduleTag(path)
+                        .map(tag -> response.with("Schedule-Tag", tag))
+                        .orElse(response)
+                : response;
     }
 
     /// The content decides, whatever its media type: scripts and some clients send a wrong one.

@@ -25,11 +25,14 @@ final class ReportMethod {
             names.add(dialect.name(dialect.collection + "-multiget"));
             names.add(dialect.name(dialect.collection + "-query"));
         }
-        if (path instanceof DavPath.Collection collection && !collection.isDirectory()) {
+        if (path instanceof DavPath.Collection collection && collection.isStored()) {
             names.add(dav("sync-collection"));
             if (collection.dialect() == Dialect.CALDAV) {
                 names.add(cal("free-busy-query"));
             }
+        }
+        if (path instanceof DavPath.Signpost || path instanceof DavPath.Principal) {
+            names.addAll(List.of(DavPrincipals.SEARCH, DavPrincipals.SEARCHABLE));
         }
         return names;
     }
@@ -40,6 +43,11 @@ final class ReportMethod {
         if (!supported(path).contains(report.name())) {
             throw new DavException(
                     403, dav("supported-report"), report.name().getLocalPart() + " is not supported here");
+        }
+        if (target instanceof DavResource.Plain) {
+            return report.name().equals(DavPrincipals.SEARCH)
+                    ? DavPrincipals.search(call, report)
+                    : DavPrincipals.searchable();
         }
         DavResource.Collection collection =
                 target instanceof DavResource.Item item ? item.parent() : (DavResource.Collection) target;

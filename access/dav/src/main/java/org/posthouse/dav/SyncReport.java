@@ -2,8 +2,10 @@ package org.posthouse.dav;
 
 import static org.posthouse.dav.DavNames.dav;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.calendars.StoredCollection;
+import org.posthouse.scheduling.share.SharedView;
 
 /// `sync-collection` (RFC 6578).
 final class SyncReport {
@@ -23,8 +25,10 @@ final class SyncReport {
         String token = report.child(dav("sync-token"))
                 .map(given -> given.text().strip())
                 .orElse("");
-        StoredCollection.Changes changes = call.writable(collection.path(), 404)
-                .changes(token.startsWith(TOKEN_PREFIX) ? token.substring(TOKEN_PREFIX.length()) : token, limit)
+        StoredCollection stored = call.writable(collection.path(), 404);
+        Optional<SharedView> view = call.view(stored);
+        StoredCollection.Changes changes = stored.changes(
+                        token.startsWith(TOKEN_PREFIX) ? token.substring(TOKEN_PREFIX.length()) : token, limit)
                 .orElseThrow(() -> new DavException(
                         expiredStatus(call, collection),
                         dav("valid-sync-token"),
@@ -33,7 +37,11 @@ final class SyncReport {
                 .map(change -> properties.response(
                         collection.path().child(change.getKey()).href(),
                         () -> collection.listed(
-                                change.getKey(), change.getValue().orElseThrow(DavException::notFound))));
+                                change.getKey(),
+                                change.getValue()
+                                        .map(owners -> view.map(seen -> seen.summary(change.getKey(), owners))
+                                                .orElse(owners))
+                                        .orElseThrow(DavException::notFound))));
         XmlElement next = XmlElement.text(dav("sync-token"), TOKEN_PREFIX + changes.token());
         return Multistatus.of(Stream.concat(
                 items,

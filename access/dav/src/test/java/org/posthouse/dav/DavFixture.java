@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.StorageGroup;
@@ -24,10 +26,12 @@ import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.LocalLog;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.People;
 import org.posthouse.testkit.DavAnswer;
 import org.posthouse.testkit.DavTexts;
 
-/// [Dav] on a real store, for a user of each test's own.
+/// [Dav] on a real store, for a user of each test's own. For scheduling, see [OfficeFixture].
 abstract class DavFixture {
     static final String AT_TEN = "DTSTART:20270104T100000Z|DTEND:20270104T110000Z";
 
@@ -47,7 +51,17 @@ abstract class DavFixture {
     boolean upgraded = true;
     Instant now = Instant.parse("2027-01-01T00:00:00Z");
 
-    private final Dav dav = new Dav(_ -> quota, () -> people, () -> listsPeople, () -> upgraded, () -> now);
+    private final Dav dav = new Dav(
+            _ -> quota,
+            new CalendarScheduler(
+                    () -> new People(
+                            people,
+                            Registry.EMPTY,
+                            listsPeople ? "domain" : "off",
+                            ClusterImage.CALENDARS_LEVEL - (upgraded ? 0 : 1)),
+                    null,
+                    null,
+                    () -> now));
 
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {
@@ -71,7 +85,7 @@ abstract class DavFixture {
         Map<String, String> fields = Stream.of(headers)
                 .map(line -> line.split(": ", 2))
                 .collect(Collectors.toMap(field -> field[0], field -> field[1]));
-        DavResponse response = dav.answer(
+        return read(dav.answer(
                 new DavRequest(
                         method,
                         path,
@@ -79,7 +93,10 @@ abstract class DavFixture {
                         body,
                         fields.getOrDefault("Id", UUID.randomUUID().toString())),
                 user,
-                store);
+                store));
+    }
+
+    static DavAnswer read(DavResponse response) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             response.body().write(out);

@@ -3,6 +3,7 @@ package org.posthouse.jmap;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.HourlyLimit;
@@ -30,13 +31,24 @@ public final class LocalSending {
     }
 
     static Sending of(MailStore store, String virtualServer, Supplier<DirectoryImage> directory, Quotas quotas) {
+        return of(store, virtualServer, directory, quotas, UnaryOperator.identity());
+    }
+
+    /// @param around adds to what follows a delivery
+    public static Sending of(
+            MailStore store,
+            String virtualServer,
+            Supplier<DirectoryImage> directory,
+            Quotas quotas,
+            UnaryOperator<Outgoing> around) {
         Outgoing outgoing = new VacationReplies(
                 new HourlyLimit(_ -> Optional.empty(), directory, _ -> {}), directory, InstantSource.system());
         Submitter submitter = new Submitter(
                 SmtpOptions.of("mail.example.org", "example.org"),
                 new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
                 new Book(directory),
-                new Submitter.Intake(virtualServer, store, quotas, outgoing, Optional::empty, _ -> Optional.empty()));
+                new Submitter.Intake(
+                        virtualServer, store, quotas, around.apply(outgoing), Optional::empty, _ -> Optional.empty()));
         SenderAddresses addresses = new SenderAddresses(directory);
         return new Sending(addresses::of, () -> Optional.of(submitter), address -> Optional.ofNullable(
                         directory.get().users().get(address))

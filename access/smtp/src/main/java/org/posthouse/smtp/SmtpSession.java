@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /// Answers are collected and go out together when the client has sent nothing more (RFC 2920): the output is
 /// flushed whenever reading would go to the network.
 final class SmtpSession {
+    /// The generation of a user who need not be able to log in.
+    static final long WITHOUT_LOGIN = -1;
+
     private static final Logger LOG = LoggerFactory.getLogger(SmtpSession.class);
     private static final int OUTPUT_BYTES = 4 << 10;
     /// Longer than most ways to a client and back, shorter than an answer takes to be reported as heard
@@ -295,7 +298,7 @@ final class SmtpSession {
     /// What is said to a user who may send nothing any more, or of whom that is not known; else null.
     Answer signedOut() {
         try {
-            if (user == null || reception.signedIn(user, generation)) {
+            if (user == null || generation == WITHOUT_LOGIN || reception.signedIn(user, generation)) {
                 return null;
             }
         } catch (IOException _) {

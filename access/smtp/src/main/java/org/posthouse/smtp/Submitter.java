@@ -55,7 +55,12 @@ public final class Submitter {
             Function<String, Optional<Link>> owners) {}
 
     /// @param user canonical address of whoever logged in
-    public record Client(String user, InetAddress address) {}
+    /// @param loggedIn false for mail that the user's calendar writes, as a room's does
+    public record Client(String user, InetAddress address, boolean loggedIn) {
+        public Client(String user, InetAddress address) {
+            this(user, address, true);
+        }
+    }
 
     /// What MAIL or RCPT names.
     ///
@@ -215,7 +220,8 @@ public final class Submitter {
                 reception,
                 server);
         session.hello(HELLO, true);
-        session.user(client.user(), Long.MAX_VALUE); // the other protocol knows whether its session was ended
+        // The other protocol knows whether its session was ended.
+        session.user(client.user(), client.loggedIn() ? Long.MAX_VALUE : SmtpSession.WITHOUT_LOGIN);
         return session;
     }
 }

@@ -11,11 +11,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.dav.Dav;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Sending;
 import org.posthouse.jmap.Writing;
+import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.session.Login;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.StreamDuplex;
@@ -67,7 +67,7 @@ public final class JmapRehearsal {
     public static void run(JmapService service, Login login) throws IOException {
         Writing writing = new Writing(new Sending(List::of, Optional::empty), InstantSource.system());
         try (Jmap jmap = new Jmap(_ -> 0, Optional::empty, writing)) {
-            Dav dav = new Dav(_ -> 0, () -> DirectoryImage.EMPTY, () -> false, () -> true, InstantSource.system());
+            Dav dav = new Dav(_ -> 0, CalendarScheduler.ofNobody());
             new JmapRehearsal(service, new JmapService.Served(login, jmap, writing.blobs(), dav, () -> false)).run();
         }
     }

@@ -36,6 +36,7 @@ import org.posthouse.fulltext.FullText;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCluster;
 import org.posthouse.jmap.LocalSending;
+import org.posthouse.jmap.Sending;
 import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.sending.Colleagues;
@@ -53,13 +54,20 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.LocalLog;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.People;
+import org.posthouse.scheduling.ServerCalls;
 import org.posthouse.testkit.Wait;
+import org.posthouse.webmail.calendar.CalendarLinkRoute;
+import org.posthouse.webmail.calendar.IncomingInvitations;
+import org.posthouse.webmail.calendar.OutgoingInvitations;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
 
@@ -76,6 +84,9 @@ public final class WebFixture implements AutoCloseable {
     public final FixtureCluster cluster;
     public final StoreService store;
     final FixturePushes pushes;
+    private final CalendarScheduler scheduler;
+    public final Sending sending;
+    private final Dav dav;
     private final Path folder;
     private final List<AutoCloseable> open = new ArrayList<>();
     private final Authority authority;
@@ -117,9 +128,23 @@ public final class WebFixture implements AutoCloseable {
         texts = opened(new FullText(FixtureCluster.SERVER, folder.resolve("texts"), store));
         texts.begin();
         pushes = opened(new FixturePushes(cluster, store));
+        sending = LocalSending.of(
+                store,
+                FixtureCluster.SERVER,
+                () -> cluster.image().directory(),
+                _ -> 0,
+                next -> new IncomingInvitations(next, this::scheduler));
+        scheduler = new CalendarScheduler(
+                () -> People.of(cluster.image()),
+                new OneServer(),
+                new OutgoingInvitations(_ -> sending.submitter().get()),
+                InstantSource.system());
+        dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
         authority = Authority.create(folder.resolve("ca"), "test");
-        HttpServer pages =
-                new HttpServer(List.of(new AccountApi(cluster, operations, cluster.access), new WebmailPages()));
+        HttpServer pages = new HttpServer(List.of(
+                new AccountApi(cluster, operations, cluster.access),
+                new WebmailPages(),
+                new CalendarLinkRoute(scheduler.links())));
         var nodes = Map.of("node:n0", node(0, pages, more), "node:n1", node(1, pages, more));
         Links links = opened(new Links(identity("front-end:f1"), new LinkServices(), PATIENT));
         links.peers(nodes);
@@ -138,6 +163,22 @@ public final class WebFixture implements AutoCloseable {
                 ServiceGate.alwaysOpen(),
                 _ -> "");
         listener = opened(Listener.open(plan, relay::serve));
+    }
+
+    public CalendarScheduler scheduler() {
+        return scheduler;
+    }
+
+    private final class OneServer implements ServerCalls.Transport {
+        @Override
+        public byte[] send(String server, byte[] message) {
+            return scheduler.calls().serve(new ServerCalls.Server(server, store), message);
+        }
+
+        @Override
+        public Optional<MailStore> owned(String server) {
+            return Optional.of(store);
+        }
     }
 
     /// The one that tests share, each with users of its own. It ends with the process.
@@ -186,19 +227,11 @@ public final class WebFixture implements AutoCloseable {
 
     private InetSocketAddress node(int number, HttpServer pages, Function<FixtureCluster, List<MailRoutes>> more)
             throws IOException {
-        Writing writing = new Writing(
-                LocalSending.of(
-                        store, FixtureCluster.SERVER, () -> cluster.image().directory()),
-                InstantSource.system());
+        Writing writing = new Writing(sending, InstantSource.system());
         Jmap engine = engine(number, writing);
         pushes.add(engine);
         var login = cluster.login(store);
-        var served = new JmapService.Served(
-                login,
-                engine,
-                writing.blobs(),
-                Dav.of(user -> cluster.user(user).quotaBytes(), cluster::image),
-                () -> outsideImages);
+        var served = new JmapService.Served(login, engine, writing.blobs(), dav, () -> outsideImages);
         var servers = new JmapService.Servers() {
             @Override
             public boolean offered(String virtualServer) {

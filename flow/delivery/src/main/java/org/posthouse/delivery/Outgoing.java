@@ -1,6 +1,7 @@
 package org.posthouse.delivery;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.posthouse.delivery.rules.RuleDelivery;
 import org.posthouse.mailstore.Action;
@@ -33,4 +34,7 @@ public interface Outgoing {
     ///
     /// @throws StoreException if the delivery is to be repeated
     default void delivered(MailStore store, Arrived message) {}
+
+    /// The same for the calendar part of a message whose author is verified.
+    default void deliveredCalendar(MailStore store, CalendarPart part, List<String> users) {}
 }

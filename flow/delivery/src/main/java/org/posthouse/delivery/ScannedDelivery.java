@@ -110,8 +110,10 @@ final class ScannedDelivery implements Delivery {
         }
         if (DeliveryPlan.of(store, head).isCommitted(store)) {
             outgoing.delivered(store, Arrived.of(head, () -> new MessageEditor(message()).header()));
-            // Through the queue again, for what follows its entry (HourlyLimit).
-            return head.onward().isEmpty() ? StoreDelivery.accepted(head) : deliver(head, likeness, message());
+            // Once more, for what follows its entry: the HourlyLimit, and a calendar part.
+            return head.onward().isEmpty() && !CalendarPart.counts(head)
+                    ? StoreDelivery.accepted(head)
+                    : deliver(head, likeness, message());
         }
         Origin origin = ScanOrigin.of(head, message());
         Verdict verdict = trusted ? Verdict.UNSCANNED : scanner.scan(message(), origin);

@@ -13,6 +13,7 @@ import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ public final class StoreDelivery implements Delivery {
     private final MailStore store;
     private final Outgoing outgoing;
     private final MailStore.Upload upload;
+    private final CalendarPart.Hint calendarHint = new CalendarPart.Hint();
     private RuntimeException failure; // a StoreException mostly
 
     /// What came of it.
@@ -52,6 +54,7 @@ public final class StoreDelivery implements Delivery {
         }
         try {
             upload.write(bytes, offset, length);
+            calendarHint.read(bytes, offset, length);
         } catch (StoreException e) {
             failure = e;
         } catch (IOException e) {
@@ -80,17 +83,29 @@ public final class StoreDelivery implements Delivery {
             if (failure != null) {
                 throw failure;
             }
+            NewBody body = upload.finish();
+            Optional<CalendarPart> calendar =
+                    calendarHint.found() ? CalendarPart.of(store, head, body) : Optional.empty();
             Optional<RuleDelivery> rules = outgoing.rules(store, head);
             if (rules.isPresent()) {
-                Optional<Answer> refusal = rules.get().commit(upload.finish(), likeness);
+                Optional<Answer> refusal = rules.get().commit(body, likeness);
+                calendar.ifPresent(part ->
+                        outgoing.deliveredCalendar(store, part, rules.get().keeping()));
                 return refusal.isPresent() ? new Outcome.Answered(refusal.get()) : accepted(head);
             }
             DeliveryPlan plan = DeliveryPlan.of(store, head, user -> new UserSenders(store, user)
                     .apply(deliveryId, head.sender(), head.attributes()));
-            Action.Delivered delivered = plan.commit(store, outgoing, upload.finish(), likeness);
+            Action.Delivered delivered = plan.commit(store, outgoing, body, likeness);
             noteRepeats(head, delivered);
             Trace.delivered(plan, delivered);
             outgoing.delivered(store, Arrived.of(head, store, delivered));
+            calendar.ifPresent(part -> outgoing.deliveredCalendar(
+                    store,
+                    part,
+                    plan.targets().stream()
+                            .filter(target -> target.mailbox().equals("INBOX"))
+                            .map(Action.Target::user)
+                            .toList()));
             return accepted(head);
         } catch (StoreException e) {
             return outcome(deliveryId, e);

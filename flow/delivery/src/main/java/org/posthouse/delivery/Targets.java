@@ -98,6 +98,12 @@ public final class Targets {
         return room ? Optional.empty() : Optional.of(Answer.OVER_QUOTA);
     }
 
+    public static boolean isJunkOrTrash(MailStore store, String user, String mailbox) {
+        return Stream.of(JUNK, "Trash")
+                .anyMatch(use ->
+                        find(store, user, use).map(Mailbox::name).orElse(use).equals(mailbox));
+    }
+
     /// A user's folder for sent mail.
     static Optional<Mailbox> sent(MailStore store, String user) {
         return find(store, user, SENT);

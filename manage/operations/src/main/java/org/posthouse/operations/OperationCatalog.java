@@ -45,6 +45,7 @@ import org.posthouse.operations.people.ForwardOperations;
 import org.posthouse.operations.people.ImportOperations;
 import org.posthouse.operations.people.MailMoveOperations;
 import org.posthouse.operations.people.MailingListOperations;
+import org.posthouse.operations.people.RoomOperations;
 import org.posthouse.operations.people.SendAsOperations;
 import org.posthouse.operations.people.TeamMailboxOperations;
 import org.posthouse.operations.people.UserDetailOperations;
@@ -93,6 +94,7 @@ public final class OperationCatalog {
             MailMoveOperations.class,
             MailingListOperations.class,
             SendAsOperations.class,
+            RoomOperations.class,
             TeamMailboxOperations.class,
             UserOperations.class,
             UserDetailOperations.class,

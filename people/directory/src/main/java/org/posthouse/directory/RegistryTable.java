@@ -60,7 +60,7 @@ public record RegistryTable<T>(String name, Class<T> type) {
         return owner(image.directory(), key);
     }
 
-    static Optional<User> owner(DirectoryImage directory, String key) {
+    public static Optional<User> owner(DirectoryImage directory, String key) {
         String owner = UserRecords.owner(key);
         Predicate<User> owns = user -> user.storedAs().equals(owner);
         return Optional.ofNullable(directory.users().get(owner.replaceFirst("#\\d+$", "")))

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,6 +90,11 @@ public final class ClusterStores implements AutoCloseable {
         return new RemoteStore(remote(server), cache, 0);
     }
 
+    /// The store of a server that this node owns.
+    public Optional<MailStore> owned(String server) {
+        return servers.owned(server);
+    }
+
     /// Offers a topic for [#ask].
     ///
     /// @param byServer the handler for a virtual server that this node owns
@@ -98,7 +104,8 @@ public final class ClusterStores implements AutoCloseable {
 
     /// Calls a topic's handler on a server's owner, with the usual [Patience].
     public ByteReader ask(String server, String topic, ByteWriter arguments) {
-        return remote(server).call(topic, arguments);
+        boolean alone = remotes.isEmpty() && servers.names().equals(Set.of(server)); // and so not followed
+        return (alone ? new PeerServer(server, 0, servers, service, this) : remote(server)).call(topic, arguments);
     }
 
     /// Whether a view's id is that of another server's mailbox or body.

@@ -11,6 +11,7 @@ import org.posthouse.delivery.Arrived;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.SentCopies;
+import org.posthouse.delivery.Targets;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.rules.RuleDecision.Copy;
@@ -84,6 +85,17 @@ public final class RuleDelivery {
     /// Whether an earlier attempt has recorded a decision.
     public boolean begun() {
         return addressees.stream().anyMatch(each -> each.recorded);
+    }
+
+    /// After [#commit], the users who have the message, and not as junk.
+    public List<String> keeping() {
+        return addressees.stream()
+                .filter(each -> !each.recipient.head().attributes().has(Attributes.JUNK))
+                .filter(each -> each.decision.copies().stream()
+                        .anyMatch(copy ->
+                                copy.owner().isEmpty() && !Targets.isJunkOrTrash(store, each.user, copy.mailbox())))
+                .map(each -> each.user)
+                .toList();
     }
 
     /// @return the refusal, if all recipients reject the message

@@ -31,6 +31,9 @@ import org.posthouse.jmap.sending.ScheduledMail;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.resources.ServiceContext;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.ServerCalls;
+import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.webmail.JmapService;
@@ -42,6 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class WebType extends MailServices.Type implements JmapService.Servers {
     private static final Logger LOG = LoggerFactory.getLogger(WebType.class);
     private static final Duration UPKEEP_EVERY = Duration.ofMinutes(5);
+    private static final Duration SWEEP_EVERY = Duration.ofSeconds(2);
     private static final Duration SENDING_EVERY = Duration.ofMillis(250);
     private static final Setting<Boolean> OUTSIDE_IMAGES = Setting.ofResource(
                     "outside-images",
@@ -59,6 +63,8 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
     private final Supplier<ClusterImage> image;
     private final ClusterStores stores;
     private final Colleagues colleagues;
+    private final CalendarScheduler scheduler;
+    private final Dav dav;
     private final CompletableFuture<PushGateway> pushGateway = new CompletableFuture<>();
     private final Map<String, Served> online = new ConcurrentHashMap<>();
 
@@ -69,7 +75,8 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
             WebSending sending,
             ToLongFunction<String> quotas,
             Supplier<ClusterImage> image,
-            ClusterStores stores) {
+            ClusterStores stores,
+            CalendarScheduler scheduler) {
         super(WebResource.TYPE, "Webmail, JMAP and DAV, on the HTTPS port of the front ends.", List.of(OUTSIDE_IMAGES));
         this.setup = setup;
         this.mail = mail;
@@ -77,6 +84,8 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
         this.quotas = quotas;
         this.image = image;
         this.stores = stores;
+        this.scheduler = scheduler;
+        this.dav = new Dav(quotas, scheduler);
         this.colleagues = new Colleagues(
                 () -> image.get().directory(), () -> image.get().settings().get(MailSettings.DIRECTORY_SEARCH));
     }
@@ -89,6 +98,10 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
     /// A new one of a running cluster, with web access if another has it.
     public static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
         return WebResource.anywhere(image) ? addedTo(server) : server;
+    }
+
+    public CalendarLinks calendarLinks() {
+        return scheduler.links();
     }
 
     /// Lets it push; called once.
@@ -142,6 +155,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
         private Future<?> upkeep;
         private Pusher pusher;
         private Future<?> ticks;
+        private Future<?> sweeps;
 
         Web(ServiceContext context) {
             this.context = context;
@@ -162,7 +176,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                             EmailIndexes.SHARED,
                             new WebCluster(name, stores, image, colleagues)),
                     writing.blobs(),
-                    Dav.of(quotas, image),
+                    dav,
                     () -> context.get(OUTSIDE_IMAGES));
             long seconds = UPKEEP_EVERY.toSeconds();
             upkeep = MailServices.REVIEWS.scheduleWithFixedDelay(
@@ -171,6 +185,8 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
             long millis = SENDING_EVERY.toMillis();
             ticks = MailServices.REVIEWS.scheduleWithFixedDelay(
                     () -> sendDue(writing.scheduled(), jmap), millis, millis, TimeUnit.MILLISECONDS);
+            sweeps = MailServices.REVIEWS.scheduleWithFixedDelay(
+                    this::sweepOutboxes, 0, SWEEP_EVERY.toMillis(), TimeUnit.MILLISECONDS);
             pusher = Pusher.start(served.jmap(), context.store(), pushGateway, InstantSource.system());
             online.put(name, served);
         }
@@ -182,6 +198,19 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                     return Duration.ZERO;
                 });
             }
+        }
+
+        private void sweepOutboxes() {
+            Thread.startVirtualThread(() -> {
+                try {
+                    scheduler.dispatcher().sweep(new ServerCalls.Server(context.virtualServer(), context.store()));
+                } catch (StoreException e) {
+                    LOG.debug(
+                            "{}: failed to look for invitations, will retry: {}",
+                            context.virtualServer(),
+                            e.getMessage());
+                }
+            });
         }
 
         private void expire(Writing writing) {
@@ -199,6 +228,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                 upkeep.cancel(false);
                 pusher.close();
                 ticks.cancel(false);
+                sweeps.cancel(false);
                 served.jmap().close();
                 served = null;
             }

@@ -1,14 +1,18 @@
 package org.posthouse.calendars.format;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.posthouse.calendars.ItemSource;
 
 /// Collects when somebody is busy in a range (RFC 4791, 7.10).
 public final class FreeBusy {
@@ -21,6 +25,29 @@ public final class FreeBusy {
     public FreeBusy(TimeRange range, Predicate<String> isOwnAddress) {
         this.range = range;
         this.isOwnAddress = isOwnAddress;
+    }
+
+    /// The events of a calendar that have a wanted name.
+    ///
+    /// @param zone for floating times
+    public void addAll(
+            ItemSource calendar, Predicate<String> wanted, WorkBudget budget, Function<LocalDateTime, Instant> zone) {
+        calendar.list(range).forEach((name, summary) -> {
+            if (summary.component().equals("VEVENT") && wanted.test(name)) {
+                calendar.item(name)
+                        .map(item -> CalendarItems.parse(item.text()))
+                        .ifPresent(event -> add(event, new EventTimes(event, budget.forItem(), zone)));
+            }
+        });
+    }
+
+    /// All periods, tentative ones too, by their start.
+    public NavigableMap<Instant, TimeRange> merged() {
+        List<TimeRange> all = new ArrayList<>();
+        periods.values().forEach(all::addAll);
+        NavigableMap<Instant, TimeRange> byStart = new TreeMap<>();
+        merged(all).forEach(each -> byStart.put(each.start(), each));
+        return byStart;
     }
 
     public void add(VComponent calendar, EventTimes times) {
@@ -37,7 +64,7 @@ public final class FreeBusy {
         });
     }
 
-    private boolean blocks(VComponent event) {
+    public boolean blocks(VComponent event) {
         return event.name().equals("VEVENT")
                 && !event.has("TRANSP", "TRANSPARENT")
                 && !event.has("STATUS", "CANCELLED")

@@ -1,0 +1,132 @@
+package org.posthouse.dav;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.posthouse.dav.DavNames.apple;
+import static org.posthouse.dav.DavNames.cal;
+import static org.posthouse.dav.DavNames.dav;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.format.CalendarItems;
+import org.posthouse.calendars.format.EventTimes;
+import org.posthouse.calendars.format.InvalidItemException;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.calendars.format.VComponent;
+import org.posthouse.calendars.format.VProperty;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.scheduling.Availability;
+import org.posthouse.scheduling.Outbox;
+import org.posthouse.scheduling.itip.Parts;
+import org.posthouse.scheduling.share.CalendarAccess;
+import org.posthouse.scheduling.share.Grants;
+
+/// POST: free/busy at the outbox (RFC 6638, 5), and Apple's requests to share or publish a calendar.
+final class PostMethod {
+    private static final int ATTENDEES_MAX = 200;
+    private static final int ASKED_AT_ONCE = 8;
+
+    private PostMethod() {}
+
+    static DavResponse run(DavCall call, DavPath target) {
+        if (call.account().isEmpty()
+                || !(target instanceof DavPath.Collection path)
+                || path.dialect() != Dialect.CALDAV) {
+            throw new DavException(405, "POST is for a calendar or the outbox");
+        }
+        return path.isOutbox()
+                ? freeBusy(call, call.account().get())
+                : share(call, call.account().get(), path);
+    }
+
+    private static DavResponse freeBusy(DavCall call, User user) {
+        if (call.request().body().length > StoredItem.BYTES_MAX) {
+            throw Dialect.CALDAV.refusal("max-resource-size", "the request is too large");
+        }
+        try {
+            VComponent calendar = CalendarItems.parse(new String(call.request().body(), UTF_8));
+            VComponent request = calendar.children("VFREEBUSY").stream()
+                    .findFirst()
+                    .filter(each -> each.first("DTSTART").isPresent()
+                            && each.first("DTEND").isPresent())
+                    .orElseThrow(() -> Dialect.CALDAV.refusal(
+                            "valid-scheduling-message",
+                            "expected a VFREEBUSY with a start and an end; to invite, store the event"));
+            if (request.first("ORGANIZER")
+                    .filter(each -> !call.isOwnAddress(Parts.address(each)))
+                    .isPresent()) {
+                throw Dialect.CALDAV.refusal("valid-organizer", "the organizer is not you");
+            }
+            if (request.all("ATTENDEE").size() > ATTENDEES_MAX) {
+                throw Dialect.CALDAV.refusal(
+                        "max-attendees-per-instance", "ask for " + ATTENDEES_MAX + " people at most");
+            }
+            EventTimes times = new EventTimes(calendar, call.budget());
+            TimeRange range = new TimeRange(
+                    times.moment(request.first("DTSTART").orElseThrow()).instant(),
+                    times.moment(request.first("DTEND").orElseThrow()).instant());
+            List<XmlElement> answers = request.all("ATTENDEE").stream()
+                    .gather(Gatherers.mapConcurrent(
+                            ASKED_AT_ONCE,
+                            attendee -> response(
+                                    request,
+                                    attendee,
+                                    call.scheduler().availability().of(user, Parts.address(attendee), range))))
+                    .toList();
+            return DavResponse.xml(200, XmlElement.of(cal("schedule-response"), answers));
+        } catch (InvalidItemException e) {
+            throw Dialect.CALDAV.refusal(e);
+        }
+    }
+
+    private static XmlElement response(VComponent request, VProperty attendee, Availability.Answer answer) {
+        List<XmlElement> content = new ArrayList<>(List.of(
+                XmlElement.of(cal("recipient"), XmlElement.href(attendee.value().strip())),
+                XmlElement.text(cal("request-status"), answer.status())));
+        answer.busy().ifPresent(calendar -> {
+            Parts.set(calendar, "METHOD", "REPLY");
+            VComponent busy = calendar.components().getFirst();
+            Stream.of("UID", "ORGANIZER")
+                    .flatMap(name -> request.first(name).stream())
+                    .forEach(each -> Parts.set(busy, each));
+            Parts.set(busy, attendee);
+            content.add(XmlElement.text(cal("calendar-data"), calendar.text()));
+        });
+        return XmlElement.of(cal("response"), content);
+    }
+
+    private static DavResponse share(DavCall call, User owner, DavPath.Collection path) {
+        XmlElement request = call.request().xml().orElseThrow(() -> new DavException(400, "the body is missing"));
+        return DavResponse.empty(call.change(change -> {
+            Grants grants =
+                    Grants.of(call.collections(), call.writable(path, 404).id().name());
+            Grants changed =
+                    switch (request.name().getLocalPart()) {
+                        case "share" -> shared(call, grants, request);
+                        case "publish-calendar" -> grants.published(true);
+                        case "unpublish-calendar" -> grants.published(false);
+                        default ->
+                            throw new DavException(400, "expected share, publish-calendar or unpublish-calendar");
+                    };
+            changed.store(
+                    call.collections(), path.name(), change, new Outbox(call.collections(), change, owner, call.now()));
+            return 200;
+        }));
+    }
+
+    private static Grants shared(DavCall call, Grants before, XmlElement request) {
+        Grants grants = before;
+        for (XmlElement instruction : request.children()) {
+            String href = instruction.child(dav("href")).map(XmlElement::text).orElse("");
+            CalendarAccess access =
+                    instruction.child(apple("read-write")).isPresent() ? CalendarAccess.WRITE : CalendarAccess.READ;
+            grants = grants.with(
+                    DavPrincipals.grantee(call, href),
+                    Optional.of(access).filter(_ -> instruction.name().equals(apple("set"))));
+        }
+        return grants;
+    }
+}

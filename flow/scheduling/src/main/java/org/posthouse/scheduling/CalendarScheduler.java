@@ -1,0 +1,80 @@
+package org.posthouse.scheduling;
+
+import java.time.InstantSource;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.scheduling.share.CalendarLinks;
+import org.posthouse.scheduling.share.SharedCalendars;
+
+/// A node's scheduling. It keeps nothing that a new owner would miss.
+///
+/// A client's change goes through a [CalendarEdit], which puts the messages that it causes into the user's [Outbox].
+/// The [Dispatcher] takes them to a colleague's [InvitationFiler], and sends them by mail.
+public final class CalendarScheduler {
+    private final Supplier<People> people;
+    private final InstantSource clock;
+    private final ServerCalls calls;
+    private final Dispatcher dispatcher;
+    private final InvitationFiler filer;
+    private final Availability availability;
+    private final SharedCalendars sharing;
+    private final CalendarLinks links;
+
+    public CalendarScheduler(
+            Supplier<People> people, ServerCalls.Transport transport, InvitationMailer mailer, InstantSource clock) {
+        this.people = people;
+        this.clock = clock;
+        calls = new ServerCalls(transport);
+        dispatcher = new Dispatcher(this, mailer);
+        filer = new InvitationFiler(this);
+        availability = new Availability(this);
+        sharing = new SharedCalendars(this);
+        links = new CalendarLinks(this);
+    }
+
+    /// For a scratch mailbox. With nobody in its directory, it never calls or mails.
+    public static CalendarScheduler ofNobody() {
+        People nobody = new People(DirectoryImage.EMPTY, Registry.EMPTY, "off", ClusterImage.FEATURE_LEVEL);
+        return new CalendarScheduler(() -> nobody, null, null, InstantSource.system());
+    }
+
+    public People people() {
+        return people.get();
+    }
+
+    public InstantSource clock() {
+        return clock;
+    }
+
+    public ServerCalls calls() {
+        return calls;
+    }
+
+    public Dispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    public InvitationFiler filer() {
+        return filer;
+    }
+
+    public Availability availability() {
+        return availability;
+    }
+
+    public SharedCalendars sharing() {
+        return sharing;
+    }
+
+    public CalendarLinks links() {
+        return links;
+    }
+
+    /// Whether a user's calendar can be reached without mail.
+    boolean hasCalendar(User user) {
+        return user.takesMail() && calls.transport().hasCalendars(user.virtualServer());
+    }
+}

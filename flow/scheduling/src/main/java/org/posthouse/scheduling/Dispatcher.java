@@ -1,0 +1,183 @@
+package org.posthouse.scheduling;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.Records;
+import org.posthouse.scheduling.itip.InvitationMail;
+import org.posthouse.scheduling.itip.ItipMessage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Empties the [Outbox]es of the virtual servers that this node owns. Each recipient gets a user's messages in order,
+/// and one who cannot be reached holds up nobody else.
+public final class Dispatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+    private static final ServerCalls.Topic<InvitationMailer.Letter, Refused> MAIL =
+            new ServerCalls.Topic<>("mail", InvitationMailer.Letter.class, Refused.class);
+    /// As long as mail is tried.
+    private static final Duration LIFETIME = Duration.ofDays(5);
+    /// Stands for all mail among the blocked recipients.
+    private static final String SMTP = "";
+
+    private final CalendarScheduler scheduler;
+    /// By user, while a thread works for them: whether it has to look again.
+    private final Map<String, Boolean> running = new ConcurrentHashMap<>();
+
+    private record Refused(List<String> recipients) {}
+
+    Dispatcher(CalendarScheduler scheduler, InvitationMailer mailer) {
+        this.scheduler = scheduler;
+        scheduler.calls().register(MAIL, (server, letter) -> new Refused(mailer.send(server, letter)));
+    }
+
+    /// To be called after a change that may have filled the outbox. Returns at once.
+    public void wake(User user) {
+        scheduler.calls().transport().owned(user.virtualServer()).ifPresent(store -> wake(store, user));
+    }
+
+    private void wake(MailStore store, User user) {
+        if (!Outbox.ENTRIES.in(store, user.address()).read("", "", 1).isEmpty()
+                && !running.merge(user.storedAs(), false, (_, _) -> true)) {
+            Thread.ofVirtual().name("invitations of " + user.address()).start(() -> {
+                do {
+                    dispatchAll(store, user);
+                } while (running.compute(user.storedAs(), (_, again) -> again ? false : null) != null);
+            });
+        }
+    }
+
+    public boolean isIdle() {
+        return running.isEmpty();
+    }
+
+    /// Finds what a lost owner, a move or a failed attempt has left. To be called every few seconds.
+    public void sweep(ServerCalls.Server server) {
+        People people = scheduler.people();
+        Records<Long> active = Outbox.ACTIVE.in(server.store());
+        for (var row : active.entries("").toList()) {
+            Optional<User> user = people.storedAs(row.getKey());
+            try {
+                if (user.isPresent() && !user.get().virtualServer().equals(server.name())) {
+                    continue; // on the way here, or gone
+                }
+                if (user.isPresent()
+                        && !Outbox.ENTRIES
+                                .in(server.store(), user.get().address())
+                                .read("", "", 1)
+                                .isEmpty()) {
+                    wake(server.store(), user.get());
+                } else if (scheduler.clock().millis() - row.getValue() > Outbox.ACTIVE_FOR.toMillis()) {
+                    var unlessRenewed = new Action.Remember(
+                            active.table(),
+                            new TreeMap<>(Outbox.ACTIVE.removing(row.getKey())),
+                            new TreeMap<>(Outbox.ACTIVE.putting(row.getKey(), row.getValue())));
+                    Action.Done _ = server.store().execute(CommandId.NONE, unlessRenewed, Records.DEADLINE);
+                }
+            } catch (StoreException e) {
+                LOG.info("failed to check the invitations of {}, will retry: {}", row.getKey(), e.getMessage());
+            }
+        }
+    }
+
+    private void dispatchAll(MailStore store, User user) {
+        try {
+            UserCollections collections = UserCollections.open(store, user.address(), scheduler.clock());
+            Records<Outbox.Entry> entries = collections.records(Outbox.ENTRIES);
+            Set<String> blocked = new HashSet<>();
+            entries.entries("").forEach(row -> {
+                collections.confirm(); // A deposed owner must not send what its successor has overtaken.
+                Outbox.Entry left = dispatch(collections, user, row.getValue(), blocked);
+                if (left.calendars().isEmpty() && left.letters().isEmpty()) {
+                    entries.write(Outbox.ENTRIES.removing(row.getKey()));
+                } else if (!left.equals(row.getValue())) {
+                    entries.put(row.getKey(), left);
+                }
+            });
+        } catch (StoreException e) {
+            LOG.info("failed to send the invitations of {}, will retry: {}", user.address(), e.getMessage());
+        } catch (RuntimeException e) {
+            LOG.error("failed to send the invitations of {}, will retry.", user.address(), e);
+        }
+    }
+
+    /// @return what is left to do
+    private Outbox.Entry dispatch(UserCollections collections, User user, Outbox.Entry entry, Set<String> blocked) {
+        People people = scheduler.people();
+        List<String> failed = new ArrayList<>();
+        List<String> calendars = new ArrayList<>(entry.calendars());
+        List<Outbox.Mailing> letters = new ArrayList<>(entry.letters());
+        calendars.removeIf(name -> people.storedAs(name)
+                .map(to ->
+                        attempt(name, blocked, () -> file(user, to, entry) ? List.of() : List.of(to.address()), failed))
+                .orElse(true));
+        letters.removeIf(mailing -> attempt(SMTP, blocked, () -> mail(user, entry, mailing), failed));
+        if (scheduler.clock().millis() - entry.millis() > LIFETIME.toMillis()) {
+            calendars.forEach(name -> people.storedAs(name).ifPresent(to -> failed.add(to.address())));
+            letters.forEach(mailing -> failed.addAll(mailing.to()));
+            calendars.clear();
+            letters.clear();
+        }
+        if (!failed.isEmpty() && entry.message() != null) {
+            LOG.info("an invitation or reply of {} did not reach {}", user.address(), failed);
+            scheduler.filer().noteFailure(collections, entry, failed);
+        }
+        return entry.with(calendars, letters);
+    }
+
+    /// @param step returns who is refused for good
+    /// @return false if it is to be tried again
+    private boolean attempt(String recipient, Set<String> blocked, Supplier<List<String>> step, List<String> failed) {
+        if (blocked.contains(recipient)) {
+            return false;
+        }
+        try {
+            failed.addAll(step.get());
+            return true;
+        } catch (StoreException e) {
+            LOG.info("failed to pass on an invitation or reply, will retry: {}", e.getMessage());
+            blocked.add(recipient);
+            return false;
+        }
+    }
+
+    private boolean file(User from, User to, Outbox.Entry entry) {
+        if (entry.message() == null) {
+            scheduler.sharing().announce(from, to);
+            return true;
+        }
+        return scheduler.filer().send(entry.id(), from, to, entry.message());
+    }
+
+    private List<String> mail(User user, Outbox.Entry entry, Outbox.Mailing mailing) {
+        String id = StoredItem.hash(entry.id() + mailing.to());
+        byte[] message = InvitationMail.compose(
+                new ItipMessage(
+                        entry.message().text(), mailing.to(), entry.message().news()),
+                entry.from(),
+                id,
+                Instant.ofEpochMilli(entry.millis()),
+                scheduler.people().room(user).isPresent());
+        var letter = new InvitationMailer.Letter(
+                id, user.address(), entry.from().address(), mailing.to(), mailing.filed(), entry.millis(), message);
+        String server =
+                scheduler.calls().transport().hasCalendars(entry.server()) ? entry.server() : user.virtualServer();
+        List<String> refused = scheduler.calls().ask(server, MAIL, letter).recipients;
+        return mailing.filed() ? List.of() : refused;
+    }
+}

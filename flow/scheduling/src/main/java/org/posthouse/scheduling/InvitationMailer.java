@@ -1,0 +1,15 @@
+package org.posthouse.scheduling;
+
+import java.util.List;
+
+/// Submits mail in a user's name, on a virtual server that this node owns.
+public interface InvitationMailer {
+    /// A repeat has the same id and bytes, and is taken once.
+    ///
+    /// @param filed whether the recipients' calendars get it directly
+    record Letter(String id, String user, String from, List<String> to, boolean filed, long millis, byte[] message) {}
+
+    /// @return the recipients that are refused for good
+    /// @throws StoreException if it is to be tried again
+    List<String> send(ServerCalls.Server server, Letter letter);
+}

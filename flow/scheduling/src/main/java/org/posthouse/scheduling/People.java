@@ -1,0 +1,91 @@
+package org.posthouse.scheduling;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.directory.Addresses;
+import org.posthouse.directory.Delegates;
+import org.posthouse.directory.Directory;
+import org.posthouse.directory.Groups;
+import org.posthouse.directory.RegistryTable;
+import org.posthouse.directory.Resolution;
+
+/// Users and rooms at one moment, and who may see whom.
+///
+/// @param directorySearch the setting of that name
+public record People(DirectoryImage directory, Registry registry, String directorySearch, int featureLevel) {
+    private static final Delegates DELEGATES = new Delegates();
+    private static final Groups GROUPS = new Groups();
+
+    public static People of(ClusterImage image) {
+        return new People(
+                image.directory(),
+                image.registry(),
+                image.settings().get(MailSettings.DIRECTORY_SEARCH),
+                image.featureLevel());
+    }
+
+    /// Whether all nodes know scheduling and sharing.
+    public boolean schedule() {
+        return featureLevel >= ClusterImage.SCHEDULING_LEVEL;
+    }
+
+    /// The one user whose address or alias this is. A catch-all is nobody's.
+    public Optional<User> user(String address) {
+        return Addresses.canonical(address)
+                .map(canonical -> Addresses.withoutDetail(Addresses.spelledAsIn(directory, canonical)))
+                .filter(plain -> directory.domains().containsKey(Addresses.domain(plain)))
+                .map(directory::unaliased)
+                .flatMap(known -> directory.aliases().containsKey(known)
+                        ? aliased(known)
+                        : Optional.ofNullable(directory.users().get(directory.currentAddress(known))));
+    }
+
+    private Optional<User> aliased(String alias) {
+        return Directory.resolve(directory.withoutForwards(), alias) instanceof Resolution.Local local
+                        && local.names().size() == 1
+                ? local.users().stream().findFirst()
+                : Optional.empty();
+    }
+
+    /// The same for all addresses of a person.
+    public String identity(String address) {
+        return user(address).map(User::address).orElseGet(() -> address.toLowerCase(Locale.ROOT));
+    }
+
+    public Optional<User> storedAs(String name) {
+        return RegistryTable.owner(directory, name);
+    }
+
+    public Optional<BookingPolicy> room(User user) {
+        return registry.get(BookingPolicy.TABLE.name(), user.storedAs())
+                .filter(_ -> user.team())
+                .map(entry -> BookingPolicy.TABLE.read(entry.value()));
+    }
+
+    /// Colleagues see each other's free/busy, share calendars and book the same rooms. A hoster's customers do not.
+    public boolean areColleagues(User one, User other) {
+        return directorySearch.equals("cluster")
+                || Addresses.domain(one.address()).equals(Addresses.domain(other.address()));
+    }
+
+    public Optional<User> colleague(User of, String address) {
+        return user(address).filter(other -> areColleagues(of, other));
+    }
+
+    /// The team mailboxes and rooms of which a user is a member.
+    public List<User> teams(User user) {
+        return DELEGATES.teams(directory, user.address()).stream()
+                .map(team -> directory.users().get(team))
+                .toList();
+    }
+
+    public boolean isInList(String list, String identity) {
+        return GROUPS.has(directory, list, identity);
+    }
+}

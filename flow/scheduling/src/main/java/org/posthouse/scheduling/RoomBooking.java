@@ -1,0 +1,147 @@
+package org.posthouse.scheduling;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.EventTimes;
+import org.posthouse.calendars.format.FreeBusy;
+import org.posthouse.calendars.format.Occurrence;
+import org.posthouse.calendars.format.Occurrences;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.calendars.format.VComponent;
+import org.posthouse.calendars.format.WorkBudget;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.scheduling.itip.ItipMessage;
+import org.posthouse.scheduling.itip.ItipReplies;
+import org.posthouse.scheduling.itip.Meeting;
+import org.posthouse.scheduling.itip.Parts;
+
+/// Decides who gets a room. It runs inside the change that stores the booking, so two requests cannot both find the
+/// room free.
+record RoomBooking(UserCollections collections, People people, User room, Instant now) {
+    /// A series may go on beyond the booking window, so two of them are compared this far.
+    private static final Duration HORIZON = Duration.ofDays(3653);
+
+    /// Accepts or declines the series as a whole, and each exception by itself.
+    ///
+    /// @param booking the room's event with the request merged in; it is edited
+    /// @return the answer, unless the organizer has it already
+    Optional<ItipMessage> decide(Meeting booking, Meeting request) {
+        Meeting believed = booking.copy();
+        IdentityHashMap<VComponent, String> refusals = refusals(
+                booking,
+                request.parts().keySet().stream()
+                        .flatMap(key -> booking.part(key).stream())
+                        .toList());
+        booking.parts().forEach((key, part) -> {
+            Parts.set(part, "TRANSP", "OPAQUE");
+            if (request.parts().containsKey(key)) {
+                String told = request.attendee(request.parts().get(key), room.address())
+                        .map(Parts::status)
+                        .orElse(Parts.NEEDS_ACTION);
+                believed.editAttendee(
+                        believed.parts().get(key), room.address(), own -> Parts.with(own, "PARTSTAT", told));
+            }
+        });
+        booking.parts().forEach((key, part) -> {
+            String known = believed.attendee(believed.parts().get(key), room.address())
+                    .map(Parts::status)
+                    .orElse(Parts.DECLINED);
+            boolean declines = refusals.containsKey(part)
+                    || (known.equals(Parts.DECLINED) && !request.parts().containsKey(key));
+            booking.editAttendee(
+                    part,
+                    room.address(),
+                    own -> Parts.with(own, "PARTSTAT", declines ? Parts.DECLINED : Parts.ACCEPTED));
+        });
+        Optional<ItipMessage> answer = ItipReplies.of(
+                believed,
+                booking,
+                room.address(),
+                "",
+                refusals.values().stream().findFirst(),
+                now);
+        if (booking.isPrivate()) {
+            booking.conceal(each -> each.name().equals("ORGANIZER")
+                    || each.name().startsWith("X-POSTHOUSE-")
+                    || (each.name().equals("ATTENDEE") && booking.identity(each).equals(room.address())));
+        }
+        return answer;
+    }
+
+    /// For an event that a member stores in the room's calendar.
+    ///
+    /// @throws SchedulingException if it clashes
+    void requireFree(Meeting event) {
+        FreeBusy own = new FreeBusy(
+                TimeRange.ALWAYS, address -> people.identity(address).equals(room.address()));
+        refusals(event, List.of()).forEach((part, why) -> {
+            if (own.blocks(part)) {
+                throw new SchedulingException(SchedulingException.Reason.ROOM_TAKEN, why);
+            }
+        });
+    }
+
+    /// Why components cannot have the room.
+    ///
+    /// @param asked those to which the booking window applies
+    private IdentityHashMap<VComponent, String> refusals(Meeting booking, List<VComponent> asked) {
+        IdentityHashMap<VComponent, String> refusals = new IdentityHashMap<>();
+        int days = people.room(room).orElseThrow().bookingDays();
+        try {
+            WorkBudget budget = WorkBudget.ofRequest();
+            VComponent calendar = booking.calendar();
+            EventTimes times = new EventTimes(
+                    calendar,
+                    budget.forItem(),
+                    Availability.zone(
+                            collections.find(CollectionId.Type.CALENDAR.first()).orElseThrow()));
+            List<Occurrence> wanted = new ArrayList<>();
+            boolean _ = new Occurrences(calendar, times)
+                    .forEach(new TimeRange(now, now.plus(HORIZON)), part -> !Parts.isCancelled(part), wanted::add);
+            wanted.sort(Comparator.comparing(each -> each.start().instant()));
+            Instant last = now.plus(Duration.ofDays(days));
+            if (wanted.isEmpty()
+                    ? !booking.isOver(now)
+                    : wanted.getFirst().start().instant().isAfter(last)) {
+                asked.forEach(part -> refusals.put(part, "It can be booked " + days + " days ahead at most."));
+            }
+            if (wanted.isEmpty()) {
+                return refusals;
+            }
+            Instant end = wanted.stream()
+                    .map(each -> each.end().instant())
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            NavigableMap<Instant, TimeRange> busy = Availability.busy(
+                            collections,
+                            people,
+                            new TimeRange(wanted.getFirst().start().instant(), end),
+                            budget,
+                            booking.uid())
+                    .merged();
+
+            for (Occurrence each : wanted) {
+                var before = busy.lowerEntry(each.end().instant());
+                if (before != null
+                        && before.getValue().end().isAfter(each.start().instant())) {
+                    refusals.putIfAbsent(
+                            each.component(),
+                            "It is already booked on " + each.start().local().toLocalDate() + ".");
+                }
+            }
+        } catch (WorkBudget.ExhaustedException _) {
+            booking.parts()
+                    .values()
+                    .forEach(part -> refusals.put(part, "The series has too many occurrences to check."));
+        }
+        return refusals;
+    }
+}

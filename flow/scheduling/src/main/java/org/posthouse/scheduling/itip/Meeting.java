@@ -1,0 +1,347 @@
+package org.posthouse.scheduling.itip;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.calendars.format.CalendarItems;
+import org.posthouse.calendars.format.EventTimes;
+import org.posthouse.calendars.format.Moment;
+import org.posthouse.calendars.format.Occurrences;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.calendars.format.TimeZones;
+import org.posthouse.calendars.format.VComponent;
+import org.posthouse.calendars.format.VProperty;
+import org.posthouse.calendars.format.WorkBudget;
+
+/// An editable event with its exceptions. A *key* names the series ([#SERIES]) or one occurrence, however its
+/// RECURRENCE-ID is spelled. Methods may throw [InvalidItemException] and [WorkBudget.ExhaustedException].
+public final class Meeting {
+    public static final String SERIES = "";
+
+    private static final Set<String> RULES = Set.of("RRULE", "RDATE", "EXRULE", "EXDATE");
+    private static final Set<String> TIMES = Set.of(
+            "UID",
+            "DTSTAMP",
+            "SEQUENCE",
+            "RECURRENCE-ID",
+            "DTSTART",
+            "DTEND",
+            "DUE",
+            "DURATION",
+            "CLASS",
+            "TRANSP",
+            "STATUS");
+    private static final DateTimeFormatter DATE_TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
+
+    private final VComponent head;
+    private final UnaryOperator<String> identities;
+    private final WorkBudget budget;
+    private final SortedMap<String, VComponent> parts = new TreeMap<>();
+    private EventTimes times;
+    private boolean allDay;
+
+    private Meeting(VComponent head, UnaryOperator<String> identities, WorkBudget budget) {
+        this.head = head;
+        this.identities = identities;
+        this.budget = budget;
+        this.times = new EventTimes(head, budget);
+    }
+
+    /// @param identities gives all addresses of a person the same spelling
+    public static Meeting parse(String text, UnaryOperator<String> identities) {
+        VComponent calendar = CalendarItems.parse(text);
+        List<VComponent> found = CalendarItems.parts(calendar);
+        calendar.components().removeAll(Set.copyOf(found));
+        Map<String, String> known = new HashMap<>();
+        Meeting meeting =
+                new Meeting(calendar, address -> known.computeIfAbsent(address, identities), WorkBudget.ofRequest());
+        found.stream().filter(each -> each.first("RECURRENCE-ID").isEmpty()).forEach(meeting::put);
+        found.stream().filter(each -> each.first("RECURRENCE-ID").isPresent()).forEach(meeting::put);
+        return meeting;
+    }
+
+    /// With the same zones, but without events.
+    public Meeting blank() {
+        Meeting blank = new Meeting(Parts.copy(head), identities, budget);
+        blank.allDay = allDay;
+        return blank;
+    }
+
+    public Meeting copy() {
+        Meeting copy = blank();
+        parts.forEach((key, part) -> copy.parts.put(key, Parts.copy(part)));
+        return copy;
+    }
+
+    /// By key, the series first. Changes count.
+    public SortedMap<String, VComponent> parts() {
+        return parts;
+    }
+
+    public Optional<VComponent> part(String key) {
+        return Optional.ofNullable(parts.get(key));
+    }
+
+    public VComponent first() {
+        return parts.firstEntry().getValue();
+    }
+
+    public String uid() {
+        return first().value("UID").orElse("");
+    }
+
+    public Optional<String> method() {
+        return head.value("METHOD").map(method -> method.toUpperCase(Locale.ROOT));
+    }
+
+    /// Adds or replaces it.
+    void put(VComponent part) {
+        if (part.first("RECURRENCE-ID").isEmpty()) {
+            allDay = part.first("DTSTART")
+                    .map(times::moment)
+                    .filter(Moment::allDay)
+                    .isPresent();
+        }
+        parts.put(key(part), part);
+    }
+
+    String key(VComponent part) {
+        return part.first("RECURRENCE-ID").map(id -> key(times.moment(id))).orElse(SERIES);
+    }
+
+    /// Outlook names a day by its midnight in the organizer's zone.
+    private String key(Moment id) {
+        return allDay || id.allDay()
+                ? id.local().toLocalDate().toString()
+                : id.instant().toString();
+    }
+
+    void takeZones(Meeting other) {
+        for (VComponent zone : other.head.children("VTIMEZONE")) {
+            if (head.children("VTIMEZONE").stream()
+                    .noneMatch(own -> own.value("TZID").equals(zone.value("TZID")))) {
+                head.components().add(zone);
+            }
+        }
+        times = new EventTimes(head, budget);
+    }
+
+    /// The keys that the series leaves out.
+    Set<String> excluded() {
+        return part(SERIES).stream()
+                .flatMap(series -> series.all("EXDATE").stream())
+                .flatMap(dates -> dates.split().stream())
+                .map(date -> key(times.moment(date)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// What holds for a key: its own component, or a new one as the series has that occurrence.
+    Optional<VComponent> instance(String key) {
+        return part(key).or(() -> derived(key));
+    }
+
+    /// Empty if the series has no such occurrence.
+    Optional<VComponent> derived(String key) {
+        if (key.equals(SERIES) || !parts.containsKey(SERIES)) {
+            return Optional.empty();
+        }
+        VComponent series = parts.get(SERIES);
+        Instant near = Instant.parse(key.contains("T") ? key : key + "T00:00:00Z");
+        List<Moment> found = new ArrayList<>();
+        boolean _ = new Occurrences(calendar(List.of(series)), times)
+                .forEach(new TimeRange(near, near.plusSeconds(1)), _ -> true, each -> {
+                    each.id().filter(id -> key(id).equals(key)).ifPresent(found::add);
+                    return found.isEmpty();
+                });
+        return found.stream().findFirst().map(id -> occurrence(series, id));
+    }
+
+    private VComponent occurrence(VComponent series, Moment id) {
+        VComponent one = Parts.copy(series);
+        Parts.remove(one, RULES::contains);
+        VProperty start = series.first("DTSTART").orElseThrow();
+        Duration later = Duration.between(times.moment(start).local(), id.local());
+        Parts.set(one, shifted(start, "DTSTART", later));
+        Parts.set(one, shifted(start, "RECURRENCE-ID", later));
+        series.first("DTEND").ifPresent(end -> Parts.set(one, shifted(end, "DTEND", later)));
+        return one;
+    }
+
+    private VProperty shifted(VProperty time, String name, Duration by) {
+        Moment moment = times.moment(time);
+        String value = DATE_TIME.format(moment.local().plus(by));
+        return new VProperty(
+                name,
+                time.parameters(),
+                moment.allDay()
+                        ? value.split("T")[0]
+                        : value + (time.value().strip().endsWith("Z") ? "Z" : ""));
+    }
+
+    /// Equal for components that begin and last alike, and repeat by the same pattern, however long.
+    String schedule(VComponent part) {
+        Optional<Moment> start =
+                part.first("DTSTART").or(() -> part.first("RECURRENCE-ID")).map(times::moment);
+        Optional<Instant> end = part.first("DTEND")
+                .map(last -> times.moment(last).instant())
+                .or(() -> part.value("DURATION")
+                        .flatMap(length -> start.map(begin -> begin.instant()
+                                .atOffset(ZoneOffset.UTC)
+                                .plus(EventTimes.amount(length))
+                                .toInstant())));
+        SortedMap<String, String> pattern = rule(part);
+        pattern.keySet().removeAll(Set.of("UNTIL", "COUNT", "WKST"));
+        pattern.remove("INTERVAL", "1");
+        Stream<Instant> listed = part.all("RDATE").stream()
+                .flatMap(dates -> dates.split().stream())
+                .map(date ->
+                        times.moment(date.withValue(date.value().split("/")[0])).instant());
+        return start.map(Moment::instant) + " " + end + " " + pattern
+                + listed.sorted().toList();
+    }
+
+    static SortedMap<String, String> rule(VComponent part) {
+        return new TreeMap<>(EventTimes.ruleParts(part.value("RRULE").orElse("").toUpperCase(Locale.ROOT)));
+    }
+
+    /// Whether a component asks for time that an earlier one did not.
+    boolean reschedules(VComponent part, Meeting old, VComponent before) {
+        Map<String, String> now = rule(part);
+        Map<String, String> was = rule(before);
+        boolean longer = (was.containsKey("UNTIL")
+                        && (!now.containsKey("UNTIL")
+                                || EventTimes.date(now.get("UNTIL")).isAfter(EventTimes.date(was.get("UNTIL")))))
+                || (was.containsKey("COUNT")
+                        && !now.containsKey("UNTIL")
+                        && (!now.containsKey("COUNT")
+                                || Long.parseLong(now.get("COUNT")) > Long.parseLong(was.get("COUNT"))));
+        return longer || !schedule(part).equals(old.schedule(before));
+    }
+
+    public boolean isOver(Instant now) {
+        return new Occurrences(calendar(), times)
+                .forEach(new TimeRange(now, TimeRange.ALWAYS.end()), _ -> true, _ -> false);
+    }
+
+    public String identity(String address) {
+        return identities.apply(address);
+    }
+
+    public String identity(VProperty person) {
+        return identity(Parts.address(person));
+    }
+
+    /// Who organizes it, if it is an event.
+    public Optional<VProperty> organizer() {
+        return parts.values().stream()
+                .filter(part -> part.name().equals("VEVENT"))
+                .flatMap(part -> part.first("ORGANIZER").stream())
+                .findFirst();
+    }
+
+    public boolean isOrganizedBy(String person) {
+        return organizer().map(this::identity).filter(person::equals).isPresent();
+    }
+
+    /// By identity.
+    public Map<String, VProperty> attendees(VComponent part) {
+        Map<String, VProperty> all = new LinkedHashMap<>();
+        part.all("ATTENDEE").forEach(each -> all.putIfAbsent(identity(each), each));
+        return all;
+    }
+
+    public Optional<VProperty> attendee(VComponent part, String person) {
+        return part.all("ATTENDEE").stream()
+                .filter(each -> identity(each).equals(person))
+                .findFirst();
+    }
+
+    public void editAttendee(VComponent part, String person, UnaryOperator<VProperty> edit) {
+        part.properties()
+                .replaceAll(each ->
+                        each.name().equals("ATTENDEE") && identity(each).equals(person) ? edit.apply(each) : each);
+    }
+
+    public boolean isPrivate() {
+        return parts.values().stream().anyMatch(Parts::isPrivate);
+    }
+
+    /// Removes all but the times, and the properties that `also` accepts.
+    public void conceal(Predicate<VProperty> also) {
+        head.properties().removeIf(each -> !Set.of("VERSION", "PRODID").contains(each.name()));
+        head.components().removeIf(each -> !each.name().equals("VTIMEZONE"));
+        for (VComponent part : parts.values()) {
+            part.properties()
+                    .removeIf(each -> !TIMES.contains(each.name()) && !RULES.contains(each.name()) && !also.test(each));
+            part.components().clear();
+            Parts.set(part, "CLASS", "PRIVATE");
+        }
+    }
+
+    public EventTimes times() {
+        return times;
+    }
+
+    /// Shares its components.
+    public VComponent calendar() {
+        return calendar(parts.values());
+    }
+
+    private VComponent calendar(Collection<VComponent> events) {
+        VComponent calendar = new VComponent("VCALENDAR");
+        head.properties().stream().filter(each -> !each.name().equals("METHOD")).forEach(calendar.properties()::add);
+        calendar.components().addAll(head.components());
+        calendar.components().addAll(events);
+        return calendar;
+    }
+
+    /// As it is stored.
+    public String text() {
+        return calendar().text();
+    }
+
+    /// As it is sent: without what is the sender's own, and with all zones.
+    String message(String method, Instant now) {
+        VComponent calendar = copy().calendar();
+        calendar.properties().clear();
+        Parts.set(calendar, "VERSION", "2.0");
+        Parts.set(calendar, "PRODID", "-//Posthouse//Calendar//EN");
+        Parts.set(calendar, "METHOD", method);
+        calendar.components().removeIf(each -> each.name().startsWith("X-"));
+        for (VComponent part : CalendarItems.parts(calendar)) {
+            Parts.removeAlarms(part);
+            Parts.remove(
+                    part,
+                    name -> name.startsWith("X-MOZ-") || name.startsWith("X-POSTHOUSE-") || name.equals("CATEGORIES"));
+            Parts.set(part, "DTSTAMP", EventTimes.utc(now));
+            Parts.set(part, "SEQUENCE", Long.toString(Parts.sequence(part)));
+            part.properties().replaceAll(Meeting::withoutServerParameters);
+        }
+        TimeZones.complete(calendar);
+        return calendar.text();
+    }
+
+    /// RFC 6638, 7.
+    static VProperty withoutServerParameters(VProperty property) {
+        Map<String, String> left = new LinkedHashMap<>(property.parameters());
+        left.keySet().removeIf(name -> name.startsWith("SCHEDULE-") || name.startsWith("X-POSTHOUSE-"));
+        return new VProperty(property.group(), property.name(), left, property.value());
+    }
+}

@@ -1,0 +1,118 @@
+package org.posthouse.scheduling.itip;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.posthouse.calendars.format.VComponent;
+import org.posthouse.calendars.format.VProperty;
+
+/// Reads and edits the components of a [Meeting].
+public final class Parts {
+    public static final String NEEDS_ACTION = "NEEDS-ACTION";
+    public static final String ACCEPTED = "ACCEPTED";
+    public static final String DECLINED = "DECLINED";
+
+    private static final Pattern MAILTO = Pattern.compile("(?i)^mailto:");
+
+    private Parts() {}
+
+    public static VComponent copy(VComponent part) {
+        return new VComponent(
+                part.name(),
+                new ArrayList<>(part.properties()),
+                part.components().stream().map(Parts::copy).collect(Collectors.toCollection(ArrayList::new)));
+    }
+
+    /// Replaces all of its name.
+    public static void set(VComponent part, VProperty property) {
+        int at = part.properties().stream().map(VProperty::name).toList().indexOf(property.name());
+        remove(part, property.name()::equals);
+        part.properties().add(at < 0 ? part.properties().size() : at, property);
+    }
+
+    public static void set(VComponent part, String name, String value) {
+        set(part, new VProperty(name, value));
+    }
+
+    public static void remove(VComponent part, Predicate<String> name) {
+        part.properties().removeIf(each -> name.test(each.name()));
+    }
+
+    /// Replaces some properties by those of another component.
+    public static void take(VComponent part, VComponent from, Predicate<String> name) {
+        remove(part, name);
+        from.properties().stream().filter(each -> name.test(each.name())).forEach(part.properties()::add);
+    }
+
+    /// Replaces the reminders, and Thunderbird's notes on them.
+    public static void takeAlarms(VComponent part, VComponent from) {
+        take(part, from, name -> name.startsWith("X-MOZ-LASTACK") || name.startsWith("X-MOZ-SNOOZE"));
+        part.components().removeIf(each -> each.name().equals("VALARM"));
+        part.components().addAll(from.children("VALARM"));
+    }
+
+    public static void removeAlarms(VComponent part) {
+        takeAlarms(part, new VComponent(part.name()));
+    }
+
+    /// @param value as it is written; `""` removes the parameter
+    public static VProperty with(VProperty property, String parameter, String value) {
+        Map<String, String> all = new LinkedHashMap<>(property.parameters());
+        all.compute(parameter, (_, _) -> value.isEmpty() ? null : value);
+        return new VProperty(property.group(), property.name(), all, property.value());
+    }
+
+    /// A parameter's value for any text (RFC 6868).
+    public static String quoted(String text) {
+        return text.isEmpty() ? "" : '"' + text.replace("^", "^^").replace("\"", "^'") + '"';
+    }
+
+    /// Of an organizer or attendee. Apple may give a URN, and the address as a parameter (RFC 7986, 6.2).
+    public static String address(VProperty person) {
+        String value = person.value().strip();
+        return MAILTO.matcher(value).find()
+                ? address(value)
+                : person.parameter("EMAIL").orElse(value);
+    }
+
+    public static String address(String uri) {
+        return MAILTO.matcher(uri.strip()).replaceFirst("");
+    }
+
+    public static String status(VProperty attendee) {
+        return attendee.parameter("PARTSTAT").orElse(NEEDS_ACTION).toUpperCase(Locale.ROOT);
+    }
+
+    /// Whether the server sends this person's messages, and not the client or nobody (RFC 6638, 7.1).
+    static boolean isServed(VProperty person) {
+        return person.parameter("SCHEDULE-AGENT").orElse("SERVER").equalsIgnoreCase("SERVER");
+    }
+
+    static long sequence(VComponent part) {
+        return part.value("SEQUENCE")
+                .filter(number -> number.matches("\\d{1,18}"))
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    static void sequence(VComponent part, long number) {
+        if (sequence(part) != number) {
+            set(part, "SEQUENCE", Long.toString(number));
+        }
+    }
+
+    public static boolean isCancelled(VComponent part) {
+        return part.has("STATUS", "CANCELLED");
+    }
+
+    /// An unknown class counts as private (RFC 5545, 3.8.1.3).
+    public static boolean isPrivate(VComponent part) {
+        return part.value("CLASS")
+                .filter(value -> !value.equalsIgnoreCase("PUBLIC"))
+                .isPresent();
+    }
+}

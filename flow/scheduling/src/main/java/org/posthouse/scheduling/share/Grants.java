@@ -1,0 +1,88 @@
+package org.posthouse.scheduling.share;
+
+import java.security.SecureRandom;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.posthouse.calendars.CollectionChange;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordCodec;
+import org.posthouse.mailstore.records.RecordKind;
+import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.scheduling.Outbox;
+import org.posthouse.scheduling.People;
+
+/// Who besides its owner may use a calendar. The grants under [#ALL] are those of delegates.
+///
+/// @param readers by stored name
+/// @param secret of the link to subscribe to; `""` for none
+public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
+    /// In place of a calendar's name.
+    public static final String ALL = "";
+
+    public static final int READERS_MAX = 1000;
+
+    private static final Grants NONE = new Grants(Collections.emptySortedMap(), "");
+    private static final RecordKind<Grants> KIND =
+            RecordKind.ofUser("dav/grants/", RecordCodec.json(Grants.class), RecordLifetime.PERMANENT);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    public static Grants of(UserCollections owner, String calendar) {
+        return owner.records(KIND).get(key(calendar)).orElse(NONE);
+    }
+
+    private static String key(String calendar) {
+        return calendar + "/";
+    }
+
+    /// The most that a user was granted for a calendar.
+    public static Optional<CalendarAccess> access(
+            People people, UserCollections collections, User owner, String calendar, User reader) {
+        if (people.teams(reader).contains(owner)) {
+            return Optional.of(CalendarAccess.FULL);
+        }
+        return Stream.of(calendar, ALL)
+                .filter(_ -> people.areColleagues(owner, reader))
+                .flatMap(name -> Stream.ofNullable(of(collections, name).readers.get(reader.storedAs())))
+                .max(Comparator.naturalOrder());
+    }
+
+    /// @param access empty to take it away
+    public Grants with(User reader, Optional<CalendarAccess> access) {
+        SortedMap<String, CalendarAccess> all = new TreeMap<>(readers);
+        all.compute(reader.storedAs(), (_, _) -> access.orElse(null));
+        if (all.size() > READERS_MAX) {
+            throw new StoreException(
+                    StoreException.Kind.LIMIT, "a calendar can be shared with " + READERS_MAX + " people at most");
+        }
+        return new Grants(all, secret);
+    }
+
+    /// A link that exists stays.
+    public Grants published(boolean now) {
+        byte[] random = new byte[16];
+        RANDOM.nextBytes(random);
+        return new Grants(readers, !now ? "" : secret.isEmpty() ? HexFormat.of().formatHex(random) : secret);
+    }
+
+    /// Replaces a calendar's, and tells the readers whose access changes.
+    public void store(UserCollections owner, String calendar, CollectionChange change, Outbox outbox) {
+        Grants before = of(owner, calendar);
+        change.write(equals(NONE) ? KIND.removing(key(calendar)) : KIND.putting(key(calendar), this));
+        outbox.announceShares(Stream.concat(before.readers.keySet().stream(), readers.keySet().stream())
+                .distinct()
+                .filter(reader -> before.readers.get(reader) != readers.get(reader))
+                .toList());
+    }
+
+    /// With a deleted calendar, so that a new one of its name is shared with nobody.
+    public static void remove(UserCollections owner, String calendar, CollectionChange change, Outbox outbox) {
+        NONE.store(owner, calendar, change, outbox);
+    }
+}
