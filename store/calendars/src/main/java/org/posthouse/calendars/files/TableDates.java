@@ -2,12 +2,10 @@ package org.posthouse.calendars.files;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.Month;
 import java.time.MonthDay;
 import java.time.Year;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.TextStyle;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +13,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads the dates of one table. Whether `4/12/1985` is in April follows from its other dates.
 public final class TableDates {
     private static final Pattern NONE = Pattern.compile("0+[-./]0+[-./]0+|1[./]1[./]4501");
     private static final Pattern TIME = Pattern.compile("[T ]\\d\\d?:\\d\\d.*");
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})([-./ ]) ?(\\d\\d?)[-./ ] ?(\\d{1,4})");
+    /// How they begin in English, German and French. The packaged runtime has no other languages than English.
+    private static final List<Pattern> MONTHS = Stream.of(
+                    "jan|jän",
+                    "feb|fév",
+                    "mar|mär|mrz",
+                    "apr|avr",
+                    "may|mai",
+                    "jun|juin",
+                    "jul|juil",
+                    "aug|aoû",
+                    "sep",
+                    "oct|okt",
+                    "nov",
+                    "dec|dez|déc")
+            .map(starts -> Pattern.compile("(?:" + starts + ").*"))
+            .toList();
+
     private static final LocalDate SPREADSHEET_ZERO = LocalDate.of(1899, 12, 30);
     private final int thisYear = Year.now(ZoneOffset.UTC).getValue();
 
@@ -86,13 +102,10 @@ public final class TableDates {
     private String inWords(String text) {
         List<String> words = List.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}]+"));
         String[] numbers = text.replaceAll("\\D+", " ").strip().split(" ");
-        for (Locale language : List.of(Locale.ENGLISH, Locale.GERMAN, Locale.FRENCH)) {
-            for (Month month : Month.values()) {
-                String name = month.getDisplayName(TextStyle.FULL, language).toLowerCase(Locale.ROOT);
-                if (String.join(" ", numbers).matches("\\d\\d? \\d\\d(\\d\\d)?")
-                        && words.stream().anyMatch(word -> word.length() > 2 && name.startsWith(word))) {
-                    return date(numbers[1], month.getValue(), Integer.parseInt(numbers[0]));
-                }
+        for (int month = 1; month <= MONTHS.size(); month++) {
+            if (String.join(" ", numbers).matches("\\d\\d? \\d\\d(\\d\\d)?")
+                    && words.stream().anyMatch(MONTHS.get(month - 1).asMatchPredicate())) {
+                return date(numbers[1], month, Integer.parseInt(numbers[0]));
             }
         }
         throw new DateTimeException("it is no date; write it as 1985-04-12");

@@ -161,6 +161,13 @@ class ItemFilesTest implements ItemSink {
                 .contains("ADR;TYPE=HOME:;;A;X;;;|ADR;TYPE=HOME:;;B;Y;;;", "NOTE:Hobby: Go\\,\\nchess");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"13-Jul-85", "July 13th 1985", "13. Juli 1985", "13 juillet 1985", "19850713", "31241"})
+    void readsDatesAsSpreadsheetsWriteThem(String date) throws IOException {
+        table("First Name,Birthday|Jo," + date, UTF_8);
+        assertThat(items).singleElement().asString().contains("BDAY:1985-07-13");
+    }
+
     @Test
     void theOrderOfDayAndMonthIsNotGuessed() throws IOException {
         String text = "First Name,Birthday|Jo,4/12/1985|";
