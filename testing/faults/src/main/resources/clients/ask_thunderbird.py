@@ -47,6 +47,15 @@ return (async () => {
     const [event] = await events();
     await calendar.addItem(Object.assign(event.clone(), { id: "new", title: "added" }));
     await calendar.modifyItem(Object.assign(event.clone(), { title: event.title + " edited" }), event);
+    const { CalAttendee } = load("CalAttendee");
+    const meeting = Object.assign(event.clone(), { id: "meeting", title: "meeting" });
+    meeting.startDate = meeting.endDate = cal.createDateTime("20970104T100000Z");
+    meeting.organizer = new CalAttendee(`ORGANIZER:${calendar.getProperty("organizerId")}`);
+    meeting.addAttendee(new CalAttendee("ATTENDEE;RSVP=TRUE:mailto:user1@example.org"));
+    await calendar.addItem(meeting);
+    const busy = await new Promise(done => cal.freeBusyService.getFreeBusyIntervals(
+        `mailto:${server.username}`, event.startDate, cal.createDateTime("20270105T000000Z"),
+        Ci.calIFreeBusyInterval.BUSY_ALL, { onResult: (_, periods) => done(periods) }));
 
     const books = await load("CardDAVUtils").CardDAVUtils.detectAddressBooks(server.username, password, site);
     const [own, directory] = books.map(book => book.create());
@@ -56,7 +65,7 @@ return (async () => {
     own._syncToken = "expired";
     await own.syncWithServer();
     await directory.syncWithServer();
-    return [...own.childCards.map(card => card.displayName).sort(), directory.readOnly ? "read-only" : "writable"].join();
+    return [...own.childCards.map(card => card.displayName).sort(), directory.readOnly ? "read-only" : "writable", busy.length].join();
 })();
 """
 STATE = """

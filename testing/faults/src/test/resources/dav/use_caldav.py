@@ -1,9 +1,11 @@
 """Arguments: the server's address, user, password, certificate authority."""
 import sys
-from datetime import datetime, timezone
+import time
+from datetime import datetime, timedelta, timezone
 
 import caldav
 from caldav.elements import dav
+from caldav.lib.vcal import create_ical
 
 site, user, password, authority = sys.argv[1:]
 principal = caldav.DAVClient(site, username=user, password=password, ssl_verify_cert=authority).principal()
@@ -31,3 +33,25 @@ calendar.event_by_uid(event.id).delete()
 assert [len(each) for each in copy.sync()] == [0, 1]
 calendar.delete()
 assert len(principal.calendars()) == 1
+
+assert principal.client.check_scheduling_support()
+colleague = caldav.DAVClient(site, username="user3@example.org", password=password, ssl_verify_cert=authority).principal()
+start = datetime.now(timezone.utc).replace(microsecond=0) + timedelta(days=2)
+end = start + timedelta(hours=1)
+meeting = principal.calendars()[0].save_with_invites(
+    create_ical(objtype="VEVENT", dtstart=start, dtend=end, summary="Review"), attendees=[colleague]
+)
+
+
+def notice(of):
+    for _ in range(600):
+        for item in of.schedule_inbox().get_items():
+            return item
+        time.sleep(0.1)
+    raise TimeoutError("nothing has come")
+
+
+notice(colleague).accept_invite()
+assert "METHOD:REPLY" in notice(principal).data
+assert meeting.load().vobject_instance.vevent.attendee.params["PARTSTAT"] == ["ACCEPTED"]
+meeting.delete()

@@ -198,8 +198,19 @@ public final class InvitationFiler {
         }
         change.put(
                 filed.map(each -> each.calendar().id()).orElse(CollectionId.Type.CALENDAR.first()),
-                filed.map(Filed::name).orElseGet(() -> UUID.randomUUID() + ".ics"),
+                filed.map(Filed::name).orElseGet(() -> newName(collections, next.uid())),
                 Filed.item(next.text(), now));
+    }
+
+    /// Some clients answer by storing the event under its UID.
+    private static String newName(UserCollections collections, String uid) {
+        boolean usable = uid.matches("[\\w@.-]{1,200}")
+                && collections
+                        .find(CollectionId.Type.CALENDAR.first())
+                        .orElseThrow()
+                        .item(uid + ".ics")
+                        .isEmpty();
+        return (usable ? uid : UUID.randomUUID()) + ".ics";
     }
 
     private static boolean attends(Meeting meeting, User user) {

@@ -68,7 +68,10 @@ final class Thunderbird implements KeptClient.Kind {
     private static void useDav(ClientDesk desk, ThunderbirdWindow window) throws IOException {
         String calendar = "/dav/calendars/" + desk.user() + "/default/";
         try (DavClient dav = new DavClient(desk.site(), desk.user(), desk.password())) {
-            dav.send("PUT", calendar + "a.ics", DavTexts.event("a", "DTSTART:20270104T100000Z|SUMMARY:first"))
+            dav.send(
+                            "PUT",
+                            calendar + "a.ics",
+                            DavTexts.event("a", "DTSTART:20270104T100000Z|DURATION:PT1H|SUMMARY:first"))
                     .require(201);
             dav.send(
                             "PUT",
@@ -77,14 +80,18 @@ final class Thunderbird implements KeptClient.Kind {
                     .require(201);
             desk.expectSame(
                     window.ask("dav", desk.site().toString(), desk.password()).strip(),
-                    "added,first,read-only",
-                    "thunderbird: its contacts after a token has expired, and the directory");
+                    "added,first,read-only,1",
+                    "thunderbird: its contacts after a token has expired, the directory, and busy periods");
             String events = dav.send("REPORT", calendar, DavTexts.query("<c:calendar-data/>", ""))
-                    .body();
+                    .texts("calendar-data")
+                    .toString()
+                    .replace("\r\n ", "");
             desk.report()
                     .expect(
                             events.contains("SUMMARY:added") && events.contains("SUMMARY:first edited"),
                             "thunderbird: the server has its new and its edited event");
+            desk.report()
+                    .expect(events.contains("SCHEDULE-STATUS=1.2"), "thunderbird: the server sends its invitation");
         }
     }
 

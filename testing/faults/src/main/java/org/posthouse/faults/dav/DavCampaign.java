@@ -18,15 +18,18 @@ import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Devices edit calendars and address books while owners die and users move.
+/// Devices edit calendars and address books, invite and book a room while owners die and users move.
 @Command(
         name = "dav",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "CalDAV and CardDAV clients edit and sync through a front end while owners are killed and their"
-                + " users move. No change may be lost or repeated, no connection dropped, and no sync token refused.")
+        description =
+                "CalDAV and CardDAV clients edit, invite and sync through a front end while owners are killed and their"
+                        + " users move. No change may be lost or repeated, no connection dropped, no sync token refused,"
+                        + " and no room booked twice.")
 public final class DavCampaign extends Campaign {
     private static final Duration BETWEEN_EDITS = Duration.ofMillis(400);
+    private static final int EDITS_PER_INVITATION = 10;
     private static final int DEVICES_PER_USER = 4;
 
     @Option(names = "--rounds", defaultValue = "10", description = "Kills. Default: ${DEFAULT-VALUE}.")
@@ -37,7 +40,7 @@ public final class DavCampaign extends Campaign {
 
     @Override
     public String title() {
-        return clients + " DAV clients edit through " + rounds + " kills and a move";
+        return clients + " DAV clients edit and invite through " + rounds + " kills and a move";
     }
 
     @Override
@@ -54,6 +57,7 @@ public final class DavCampaign extends Campaign {
     public void run() throws IOException {
         RunningSample cluster = start(layout());
         URI site = cluster.https();
+        DavMeetings meetings = new DavMeetings(cluster, report());
         List<String> users = new ArrayList<>();
         List<DavEditor> editors = new ArrayList<>();
         for (int n = 0; n < clients; n++) {
@@ -64,20 +68,21 @@ public final class DavCampaign extends Campaign {
                 users.add(user);
             }
             String collection = (n % 2 == 0 ? "/dav/calendars/" : "/dav/addressbooks/") + user + "/default/";
-            editors.add(new DavEditor(new DavClient(site, user, RunningSample.PASSWORD), collection, n, seed()));
+            editors.add(new DavEditor(new DavClient(site, user, RunningSample.PASSWORD), user, collection, n, seed()));
         }
         CountDownLatch stop = new CountDownLatch(1);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 for (DavEditor editor : editors) {
                     editor.edit();
-                    threads.execute(() -> keepEditing(editor, stop));
+                    threads.execute(() -> keepEditing(editor, meetings, stop));
                 }
-                disturb(cluster, users);
+                disturb(cluster, users, meetings);
             } finally {
                 stop.countDown();
             }
         }
+        meetings.check();
         int wrong = 0;
         for (DavEditor editor : editors) {
             try (editor) {
@@ -91,17 +96,20 @@ public final class DavCampaign extends Campaign {
         expectDigestsAgree(cluster);
     }
 
-    private void keepEditing(DavEditor editor, CountDownLatch stop) {
+    private void keepEditing(DavEditor editor, DavMeetings meetings, CountDownLatch stop) {
         try {
             while (!stopped(stop, BETWEEN_EDITS)) {
                 editor.edit();
+                if (editor.changes() % EDITS_PER_INVITATION == 0) {
+                    editor.invite(meetings);
+                }
             }
         } catch (IOException | RuntimeException e) {
             report().failed("a client cannot go on: " + e.getMessage());
         }
     }
 
-    private void disturb(RunningSample cluster, List<String> users) throws IOException {
+    private void disturb(RunningSample cluster, List<String> users, DavMeetings meetings) throws IOException {
         String server = "vs1";
         for (int round = 0; round < rounds; round++) {
             if (round == rounds / 2) {
@@ -114,8 +122,8 @@ public final class DavCampaign extends Campaign {
             }
             ClusterStatus.Node owner =
                     awaitSafe(cluster).node(awaitHeir(cluster, server).owner());
-            report().expect(Processes.kill(owner.pid()), "round %d: killed %s", round + 1, owner.name());
-            letPass(Duration.ofSeconds(2));
+            String killed = "round " + (round + 1) + ": killed " + owner.name();
+            meetings.race(users, round, () -> report().expect(Processes.kill(owner.pid()), "%s", killed));
             cluster.startNode(owner.name());
         }
     }

@@ -14,6 +14,7 @@ final class DavEditor implements AutoCloseable {
     private static final int ITEMS = 30;
 
     private final DavClient client;
+    private final String user;
     private final String collection;
     private final String prefix;
     private final Random random;
@@ -23,8 +24,9 @@ final class DavEditor implements AutoCloseable {
     private int changes;
     private long longestNanos;
 
-    DavEditor(DavClient client, String collection, int number, long seed) {
+    DavEditor(DavClient client, String user, String collection, int number, long seed) {
         this.client = client;
+        this.user = user;
         this.collection = collection;
         this.prefix = "device" + number + "-";
         this.random = new Random(seed + number);
@@ -47,6 +49,10 @@ final class DavEditor implements AutoCloseable {
         changes++;
         sync();
         longestNanos = Math.max(longestNanos, System.nanoTime() - begun);
+    }
+
+    void invite(DavMeetings meetings) throws IOException {
+        meetings.invite(client, user);
     }
 
     private void sync() throws IOException {
