@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import org.posthouse.jmap.contacts.CardMedia;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.jmap.mime.PartBody;
 import org.posthouse.jmap.sieve.ScriptBlobs;
 import org.posthouse.mailstore.MailStore;
 
 /// Opens the blobs of an account, one after the other. An id is `U` and a hash for an upload, or `M` and an email's id;
-/// then `_` and a `partId` for a part of that, and so on for parts of attached messages. For `S`, see [ScriptBlobs].
+/// then `_` and a `partId` for a part of that, and so on for parts of attached messages. For `S`, see [ScriptBlobs];
+/// for `K`, [CardMedia].
 public final class BlobReader implements AutoCloseable {
     /// How many messages and wrappers a part can lie in.
     public static final int DEPTH_MAX = 5;
@@ -46,10 +48,11 @@ public final class BlobReader implements AutoCloseable {
 
     /// A blob that the user may read. It stays open until the next call.
     public Optional<MailStore.Body> find(String blobId) throws IOException {
-        if (!ID.matcher(blobId).matches()) {
+        boolean ofCard = blobId.startsWith(CardMedia.PREFIX);
+        if (!ofCard && !ID.matcher(blobId).matches()) {
             return Optional.empty();
         }
-        int last = blobId.lastIndexOf('_');
+        int last = ofCard ? -1 : blobId.lastIndexOf('_');
         if (last < 0) {
             close();
             Optional<MailStore.Body> found = openWhole(blobId);
@@ -71,6 +74,9 @@ public final class BlobReader implements AutoCloseable {
             return accounts.remote(id).flatMap(host -> accounts.forwarder().blob(host, id, blobId));
         }
         MailAccount account = local.get();
+        if (blobId.startsWith(CardMedia.PREFIX)) {
+            return accounts.jmap().contacts().flatMap(contacts -> contacts.blob(account, blobId));
+        }
         return blobId.startsWith(ScriptBlobs.PREFIX)
                 ? ScriptBlobs.open(account, blobId)
                 : email(account, blobId).map(email -> account.store().bodies().open(email.bodyId()));

@@ -137,7 +137,7 @@ public final class Call {
     }
 
     /// What a user may store; 0 for no limit.
-    long quotaBytes(String user) {
+    public long quotaBytes(String user) {
         return request.jmap().quotas().bytesMax(user);
     }
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.posthouse.fulltext.FullText;
+import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.methods.CoreEcho;
 import org.posthouse.jmap.methods.EmailChanges;
@@ -60,6 +61,7 @@ public final class Jmap implements AutoCloseable {
     private final Map<String, JmapMethod> methods = new HashMap<>();
     private final ObjectNode capabilities;
     private final Map<String, Supplier<Optional<ObjectNode>>> addedCapabilities = new TreeMap<>();
+    private Optional<JmapContacts> contacts = Optional.empty();
 
     /// More methods and types than those that read mail.
     public interface Extension {
@@ -151,6 +153,16 @@ public final class Jmap implements AutoCloseable {
         addedCapabilities.put(capability, value);
     }
 
+    /// Adds address books. Only before it serves anybody.
+    public void add(JmapContacts added) {
+        methods.putAll(added.methods());
+        contacts = Optional.of(added);
+    }
+
+    Optional<JmapContacts> contacts() {
+        return contacts;
+    }
+
     /// The session object (RFC 8620 section 2).
     ///
     /// @param baseUrl such as `https://mail.example.org`
@@ -164,7 +176,7 @@ public final class Jmap implements AutoCloseable {
     ObjectNode session(JmapCaller caller) {
         ObjectNode offered = capabilities.deepCopy();
         addedCapabilities.forEach((name, value) -> value.get().ifPresent(json -> offered.set(name, json)));
-        return SessionObject.of(caller.user(), offered, accounts(caller).listed(), extension);
+        return SessionObject.of(caller.user(), offered, accounts(caller).listed(), extension, contacts);
     }
 
     /// Carries out a request (RFC 8620 section 3.3).
@@ -196,6 +208,7 @@ public final class Jmap implements AutoCloseable {
     /// By type.
     Map<String, String> states(MailAccount account) {
         Map<String, String> states = new TreeMap<>(extension.states(account));
+        contacts.ifPresent(each -> states.putAll(each.states(account)));
         String emails = account.emailState();
         states.put("Mailbox", account.mailboxState());
         states.put("Email", emails);
@@ -248,6 +261,7 @@ public final class Jmap implements AutoCloseable {
     boolean offers(String capability) {
         return capabilities.has(capability)
                 || addedCapabilities.containsKey(capability)
+                || (contacts.isPresent() && capability.equals(JmapContacts.CAPABILITY))
                 || capability.equals(WEB_SOCKET);
     }
 

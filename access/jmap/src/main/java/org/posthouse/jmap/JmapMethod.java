@@ -2,6 +2,7 @@ package org.posthouse.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.sieve.JmapSieve;
 
 /// One method, such as `Email/get`.
@@ -14,6 +15,7 @@ public interface JmapMethod {
             case "Identity", "EmailSubmission" -> Writing.SUBMISSION;
             case "VacationResponse" -> Writing.VACATION;
             case "SieveScript" -> JmapSieve.CAPABILITY;
+            case "AddressBook", "ContactCard" -> JmapContacts.CAPABILITY;
             case "Quota" -> Jmap.QUOTA;
             case "Principal" -> Principals.CAPABILITY;
             case "Blob" -> name.equals("Blob/copy") ? Jmap.CORE : Writing.BLOB;

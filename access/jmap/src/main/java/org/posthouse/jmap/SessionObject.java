@@ -2,7 +2,9 @@ package org.posthouse.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailOrder;
 import org.posthouse.jmap.methods.StandardQuery;
 import org.posthouse.mail.MailboxNames;
@@ -32,7 +34,12 @@ final class SessionObject {
     }
 
     /// Without URLs, so that its state is the same under each name of the server.
-    static ObjectNode of(String user, ObjectNode capabilities, List<MailAccount> accounts, Jmap.Extension extension) {
+    static ObjectNode of(
+            String user,
+            ObjectNode capabilities,
+            List<MailAccount> accounts,
+            Jmap.Extension extension,
+            Optional<JmapContacts> contacts) {
         SizeLimits sizes = extension.sizes();
         capabilities.withObjectProperty(Jmap.CORE).put("maxSizeUpload", sizes.uploadBytesMax());
         ObjectNode session = Jmap.object().put("username", user).set("capabilities", capabilities);
@@ -58,6 +65,7 @@ final class SessionObject {
                         .put("principalId", Principals.id(account.owner()));
             }
         }
+        contacts.ifPresent(each -> each.describe(session, user));
         return session.put("state", Ids.digest(session.toString()));
     }
 

@@ -58,6 +58,7 @@ public final class StateWatch implements MailStore.Watch {
         try {
             watches.add(caller.store().watches().user(caller.user(), own));
             watches.add(jmap.cluster().view(caller).watches().user(Mailbox.PUBLIC, changed));
+            watches.add(caller.store().watches().records(caller.user(), own));
             watches.add(jmap.journal().watch(caller.user(), own));
         } catch (StoreException e) {
             close();

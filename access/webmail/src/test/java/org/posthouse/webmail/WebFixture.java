@@ -38,6 +38,7 @@ import org.posthouse.jmap.JmapCluster;
 import org.posthouse.jmap.LocalSending;
 import org.posthouse.jmap.Sending;
 import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.sending.Colleagues;
 import org.posthouse.link.Authority;
@@ -286,6 +287,7 @@ public final class WebFixture implements AutoCloseable {
                 writing,
                 EmailIndexes.SHARED,
                 alone));
+        engine.add(JmapContacts.of(writing.blobs(), cluster::image));
         Runnable sendDue = () -> {
             if (epoch.get() % 2 == node && writing.scheduled().isDue()) {
                 writing.scheduled().sendDue(engine, store, FixtureCluster.SERVER);

@@ -29,7 +29,7 @@ public record SetAnswer(ObjectNode json) {
                 .putNull("notCreated"));
     }
 
-    static void requireState(Optional<String> expected, String state) {
+    public static void requireState(Optional<String> expected, String state) {
         if (!expected.orElse(state).equals(state)) {
             throw new MethodException("stateMismatch", "the state is " + state);
         }

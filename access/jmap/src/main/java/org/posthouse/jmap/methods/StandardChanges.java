@@ -27,13 +27,13 @@ public final class StandardChanges {
     }
 
     /// Compares two states.
-    interface Difference {
+    public interface Difference {
         /// By id.
         SortedMap<String, Kind> between(String from, String to) throws IOException;
     }
 
     /// The response.
-    static ObjectNode answer(MailAccount account, Arguments arguments, String now, Difference difference)
+    public static ObjectNode answer(MailAccount account, Arguments arguments, String now, Difference difference)
             throws IOException {
         String since = arguments.only("accountId", "sinceState", "maxChanges").required("sinceState");
         long max = Math.min(JmapLimits.IDS_MAX, arguments.unsigned("maxChanges").orElse(Long.MAX_VALUE));

@@ -37,7 +37,7 @@ public final class StandardQuery {
     }
 
     /// The same for `/queryChanges`.
-    static Arguments ofChanges(Arguments arguments, String... own) {
+    public static Arguments ofChanges(Arguments arguments, String... own) {
         return only(arguments, own, "sinceQueryState", "maxChanges", "upToId");
     }
 
@@ -183,7 +183,7 @@ public final class StandardQuery {
     ///
     /// @param removed all that may have left the results or moved in them
     /// @param added by position: those of them that are still there, and all that have come
-    static ObjectNode changes(
+    public static ObjectNode changes(
             MailAccount account,
             Arguments arguments,
             String state,

@@ -40,7 +40,7 @@ public record StandardSet(
     }
 
     /// An argument that has objects by ids.
-    static Map<String, ObjectNode> objects(Arguments arguments, String name) {
+    public static Map<String, ObjectNode> objects(Arguments arguments, String name) {
         Map<String, ObjectNode> objects = new LinkedHashMap<>();
         for (var each : arguments.object(name).orElseGet(Jmap::object).properties()) {
             objects.put(

@@ -23,6 +23,7 @@ import org.posthouse.dav.Dav;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.SizeLimits;
 import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.push.PushGateway;
 import org.posthouse.jmap.push.Pusher;
@@ -178,6 +179,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                     writing.blobs(),
                     dav,
                     () -> context.get(OUTSIDE_IMAGES));
+            served.jmap().add(JmapContacts.of(writing.blobs(), image));
             long seconds = UPKEEP_EVERY.toSeconds();
             upkeep = MailServices.REVIEWS.scheduleWithFixedDelay(
                     () -> Thread.startVirtualThread(() -> expire(writing)), seconds, seconds, TimeUnit.SECONDS);

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
@@ -453,6 +454,11 @@ public final class Work {
     /// The entry writes a user's records.
     void concernsRecordsOf(String user) {
         recordsOf = user;
+    }
+
+    /// Whose records it writes.
+    public Optional<String> recordsOf() {
+        return Optional.ofNullable(recordsOf);
     }
 
     /// Whose mailboxes or records the entry has to do with.

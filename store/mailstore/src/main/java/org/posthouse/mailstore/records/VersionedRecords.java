@@ -101,6 +101,11 @@ public final class VersionedRecords<T> {
         return row(key).filter(row -> !row.removed()).map(Row::changed).orElse(0L);
     }
 
+    /// The version at which a key was first used, even if its record is removed by now; 0 if unknown.
+    public long created(String key) {
+        return row(key).map(Row::created).orElse(0L);
+    }
+
     private Optional<Row<T>> row(String key) {
         return key.isEmpty()
                 ? Optional.empty()

@@ -23,6 +23,12 @@ public final class Watchers {
     private final List<LongConsumer> ofRemovedBodies = new CopyOnWriteArrayList<>();
     private final List<Consumer<MailboxRow>> ofRows = new CopyOnWriteArrayList<>();
 
+    private record RecordsOf(String user) {}
+
+    MailStore.Watch watchRecords(String user, Runnable changed) {
+        return watch(new RecordsOf(user), changed);
+    }
+
     MailStore.Watch watchMailbox(long mailbox, Runnable changed) {
         return watch(mailbox, changed);
     }
@@ -79,6 +85,7 @@ public final class Watchers {
         });
         work.concerned().forEach(this::wake);
         work.users().forEach(this::wake);
+        work.recordsOf().map(RecordsOf::new).ifPresent(this::wake);
         wake(ALL);
     }
 

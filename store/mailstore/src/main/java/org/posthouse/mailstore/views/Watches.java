@@ -26,6 +26,11 @@ public class Watches {
         return source.group().watchers().watchUser(source.stored(user), changed);
     }
 
+    /// After each entry that wrote a user's records.
+    public MailStore.Watch records(String user, Runnable changed) {
+        return source.group().watchers().watchRecords(source.stored(user), changed);
+    }
+
     /// With the row of each mailbox that an entry touched. The row must not be kept.
     ///
     /// @param replaced called when everything may be different

@@ -1,0 +1,33 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.posthouse.jmap.Arguments;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.JmapMethod;
+import org.posthouse.jmap.methods.StandardChanges;
+import org.posthouse.jmap.methods.StandardChanges.Kind;
+
+/// `AddressBook/changes` (RFC 9610 section 2.2).
+record AddressBookChanges(JmapContacts contacts) implements JmapMethod {
+    @Override
+    public ObjectNode call(Call call, Arguments arguments) throws IOException {
+        ContactAccount account = contacts.account(call, arguments);
+        return account.own(
+                StandardChanges.answer(account.mail, arguments, AddressBookJson.state(account), (from, to) -> {
+                    Map<String, String> before = AddressBookJson.versions(from);
+                    SortedMap<String, Kind> changes = new TreeMap<>();
+                    AddressBookJson.versions(to).forEach((id, version) -> {
+                        String old = before.remove(id);
+                        if (!version.equals(old)) {
+                            changes.put(id, old == null ? Kind.CREATED : Kind.UPDATED);
+                        }
+                    });
+                    before.keySet().forEach(id -> changes.put(id, Kind.DESTROYED));
+                    return changes;
+                }));
+    }
+}

@@ -1,0 +1,174 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.posthouse.calendars.CollectionChange;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.methods.SetAnswer;
+import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordCodec;
+import org.posthouse.mailstore.records.RecordKind;
+import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.mailstore.records.Records;
+
+/// Carries out a `/set` once. Its cards may not fit into one log entry, so it goes in batches, and each entry also
+/// stores how far the call has come. A repeat goes on from there, until the [Journal] has the whole answer.
+final class BatchedSet {
+    /// By request and call.
+    private static final RecordKind<Progress> PROGRESS =
+            RecordKind.ofUser("jmap/contacts-set/", RecordCodec.json(Progress.class), RecordLifetime.TRANSIENT);
+
+    private static final Duration PROGRESS_KEPT = Duration.ofDays(1);
+    /// A batch ends once it has more. With one more card, and both escaped, it still fits into an entry.
+    private static final int BATCH_BYTES_MAX = 200_000;
+    /// Well below what the journal takes.
+    private static final int ANSWER_CHARS_MAX = 300_000;
+
+    private final Call call;
+    private final ContactAccount account;
+    private final int batchRecordsMax;
+    private final Supplier<String> state;
+    private final Records<Progress> records;
+    private final String key;
+
+    /// @param done how many creations, updates and destructions have their answer
+    record Progress(long millis, int done, ObjectNode answer) {}
+
+    /// Each throws a [SetError] before it changes anything. None sees what its batch has changed so far.
+    interface Edits {
+        /// @param seed for its id; the same for a repeat
+        /// @return what the server has set
+        ObjectNode create(String seed, ObjectNode wanted, Batch batch);
+
+        /// @return what the server has set otherwise
+        ObjectNode update(String id, ObjectNode patch, Batch batch);
+
+        void destroy(String id, Batch batch);
+    }
+
+    /// One log entry.
+    static final class Batch {
+        final CollectionChange change;
+        /// Of the cards that it creates, by UID.
+        final Map<String, String> newIds = new HashMap<>();
+        /// Of the cards that it stores.
+        long bytes;
+
+        private Batch(CollectionChange change) {
+            this.change = change;
+        }
+    }
+
+    private enum Phase {
+        CREATE,
+        UPDATE,
+        DESTROY
+    }
+
+    private record Step(Phase phase, String id, ObjectNode json) {}
+
+    BatchedSet(Call call, ContactAccount account, int batchRecordsMax, Supplier<String> state) {
+        account.requireWritable();
+        this.call = call;
+        this.account = account;
+        this.batchRecordsMax = batchRecordsMax;
+        this.state = state;
+        this.records = account.collections.records(PROGRESS);
+        this.key = call.requestId() + "/" + call.index();
+    }
+
+    ObjectNode answer(StandardSet set, Edits edits) throws IOException {
+        List<Step> steps = new ArrayList<>();
+        set.create().forEach((id, json) -> steps.add(new Step(Phase.CREATE, id, json)));
+        set.update().forEach((id, json) -> steps.add(new Step(Phase.UPDATE, id, json)));
+        set.destroy().forEach(id -> steps.add(new Step(Phase.DESTROY, id, Jmap.object())));
+        return call.journal().once(call, memos -> {
+            account.changed();
+            long now = account.contacts.clock.millis();
+            Progress progress = records.get(key)
+                    .orElseGet(() -> new Progress(
+                            now,
+                            0,
+                            SetAnswer.begin(account.mail, set.ifInState(), state.get())
+                                    .json()));
+            while (progress.done < steps.size()) {
+                progress = next(progress, steps, edits);
+            }
+            records.entries("")
+                    .filter(each -> now - each.getValue().millis > PROGRESS_KEPT.toMillis())
+                    .forEach(abandoned -> memos.putAll(PROGRESS.removing(abandoned.getKey())));
+            memos.putAll(PROGRESS.removing(key));
+            account.changed();
+            return new SetAnswer(progress.answer).end(state.get());
+        });
+    }
+
+    private Progress next(Progress known, List<Step> steps, Edits edits) {
+        try {
+            commit(known, steps, edits, Optional.empty());
+        } catch (StoreException e) {
+            commit(known, steps, edits, Optional.of(SetError.of(e)));
+        }
+        return records.get(key).orElseThrow();
+    }
+
+    /// @param refusal of the whole batch
+    private void commit(Progress known, List<Step> steps, Edits edits, Optional<SetError> refusal) {
+        int _ = account.collections.change(UUID.randomUUID().toString(), change -> {
+            account.changed();
+            Progress from = records.get(key).orElse(known); // An earlier attempt's entry may have come late.
+            SetAnswer answer = new SetAnswer(from.answer.deepCopy());
+            answer.json()
+                    .path("created")
+                    .properties()
+                    .forEach(each -> call.created(
+                            each.getKey(), each.getValue().get("id").asText()));
+            Optional<SetError> refused =
+                    refusal.or(() -> Optional.of(new SetError("rateLimit", "send fewer changes in one call"))
+                            .filter(_ -> from.answer.toString().length() > ANSWER_CHARS_MAX));
+            Batch batch = new Batch(change);
+            int at = from.done;
+            while (at < Math.min(steps.size(), from.done + batchRecordsMax)
+                    && steps.get(at).phase == steps.get(from.done).phase
+                    && batch.bytes < BATCH_BYTES_MAX) {
+                take(steps.get(at++), edits, batch, refused, answer);
+            }
+            change.write(PROGRESS.putting(key, new Progress(from.millis, at, answer.json())));
+            return 0;
+        });
+    }
+
+    private void take(Step step, Edits edits, Batch batch, Optional<SetError> refusal, SetAnswer answer) {
+        String id = step.phase == Phase.CREATE ? step.id : call.resolve(step.id);
+        try {
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
+            switch (step.phase) {
+                case CREATE -> answer.created(id, edits.create(key + "/" + id, step.json, batch));
+                case UPDATE -> answer.updated(id, edits.update(id, step.json, batch));
+                case DESTROY -> {
+                    edits.destroy(id, batch);
+                    answer.destroyed(id);
+                }
+            }
+        } catch (SetError e) {
+            switch (step.phase) {
+                case CREATE -> answer.notCreated(id, e);
+                case UPDATE -> answer.notUpdated(id, e);
+                case DESTROY -> answer.notDestroyed(id, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.CollectionSettings;
+import org.posthouse.calendars.ContactHistory;
+import org.posthouse.calendars.ItemSource;
+import org.posthouse.calendars.StoredCollection;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.TimeRange;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.jscontact.JsContact;
+
+/// A user's address books, or their directory, during one call.
+final class ContactAccount {
+    final JmapContacts contacts;
+    /// The user's own, also for the directory.
+    final MailAccount mail;
+    final UserCollections collections;
+    final boolean isDirectory;
+
+    private Map<String, Book> books; // null until they are read
+    private ItemSource directory; // the same
+    private Map<String, CardPlace> hashed; // the same
+
+    /// @param name in its path
+    record Book(String name, String id, CollectionSettings settings, ItemSource items) {
+        Book(String name, CollectionSettings settings, ItemSource items) {
+            this(name, AddressBookJson.id(name), settings, items);
+        }
+    }
+
+    /// @param places more than one if a CardDAV client has copied it under its name; that of `item` is the first
+    record Card(String id, StoredItem item, List<CardPlace> places) {}
+
+    ContactAccount(JmapContacts contacts, MailAccount mail, boolean isDirectory) {
+        this.contacts = contacts;
+        this.mail = mail;
+        this.isDirectory = isDirectory;
+        this.collections = UserCollections.open(mail.store(), mail.user(), contacts.clock);
+    }
+
+    String id() {
+        return isDirectory ? JmapContacts.DIRECTORY : mail.id();
+    }
+
+    /// Puts its id into a response that was made for [#mail].
+    ObjectNode own(ObjectNode response) {
+        return response.put("accountId", id());
+    }
+
+    /// The store may have changed.
+    void changed() {
+        books = null;
+        hashed = null;
+    }
+
+    private Optional<ItemSource> directory() {
+        if (directory == null) {
+            directory = contacts.directory(mail.user()).orElse(null);
+        }
+        return Optional.ofNullable(directory);
+    }
+
+    /// By name, the default one first.
+    Map<String, Book> books() {
+        if (books == null) {
+            books = new LinkedHashMap<>();
+            CollectionId.Type type = CollectionId.Type.ADDRESS_BOOK;
+            Stream<Book> all = isDirectory
+                    ? directory().stream()
+                            .map(cards -> new Book(JmapContacts.DIRECTORY, CollectionSettings.defaults(type), cards))
+                    : collections.all(type).stream()
+                            .map(each -> new Book(each.id().name(), each.settings(), each));
+            all.forEach(book -> books.put(book.name, book));
+        }
+        return books;
+    }
+
+    Optional<Book> book(String id) {
+        return books().values().stream().filter(book -> book.id.equals(id)).findFirst();
+    }
+
+    /// Of the type ContactCard.
+    String state() {
+        return isDirectory ? directory().map(ItemSource::tag).orElse("0") : new ContactHistory(collections).state();
+    }
+
+    /// Empty if the state is unknown or too old. The directory has no history.
+    Optional<ContactHistory.Changed> since(String state, long max) {
+        return isDirectory
+                ? Optional.of(new ContactHistory.Changed(Set.of(), _ -> false, state, false))
+                        .filter(_ -> state.equals(state()))
+                : new ContactHistory(collections).since(state, max);
+    }
+
+    /// Reads no card.
+    Stream<CardPlace> places() {
+        return books().values().stream().flatMap(book -> book.items.list(TimeRange.ALWAYS).keySet().stream()
+                .map(name -> new CardPlace(book.name, name)));
+    }
+
+    Optional<StoredItem> item(CardPlace place) {
+        return Optional.ofNullable(books().get(place.book())).flatMap(book -> book.items.item(place.name()));
+    }
+
+    /// Of several copies, the latest counts.
+    Optional<Card> card(String id) {
+        List<Map.Entry<CardPlace, StoredItem>> found = Stream.concat(
+                        firstPlace(id).stream(), books().keySet().stream().map(book -> CardPlace.named(book, id)))
+                .distinct()
+                .flatMap(place ->
+                        item(place).filter(_ -> place.id().equals(id)).map(item -> Map.entry(place, item)).stream())
+                .sorted(Comparator.comparingLong(
+                        each -> -each.getValue().summary().modifiedSeconds()))
+                .toList();
+        return found.stream()
+                .findFirst()
+                .map(Map.Entry::getValue)
+                .map(latest -> new Card(
+                        id,
+                        latest,
+                        found.stream()
+                                .filter(each -> each.getValue().uid().equals(latest.uid()))
+                                .map(Map.Entry::getKey)
+                                .toList()));
+    }
+
+    private Optional<CardPlace> firstPlace(String id) {
+        if (!CardPlace.isHashed(id)) {
+            return CardPlace.decode(id);
+        }
+        if (hashed == null) {
+            hashed = new HashMap<>();
+            places().filter(place ->
+                            CardPlace.isHashed(place.id()) && !place.equals(CardPlace.named(place.book(), place.id())))
+                    .forEach(place -> hashed.put(place.id(), place));
+        }
+        return Optional.ofNullable(hashed.get(id));
+    }
+
+    Optional<CardPlace> placeOfUid(String uid) {
+        return books().values().stream()
+                .flatMap(book -> book.items instanceof StoredCollection stored
+                        ? stored.nameOfUid(uid).map(name -> new CardPlace(book.name, name)).stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    /// Whether a card here or in the directory has it.
+    boolean isUid(String uid) {
+        return placeOfUid(uid).isPresent()
+                || directory().flatMap(cards -> cards.item(uid + ".vcf")).isPresent();
+    }
+
+    /// As a client sees it.
+    ObjectNode json(Card card, JsContact contact) {
+        ObjectNode json = Jmap.object().put("id", card.id);
+        ObjectNode in = json.putObject("addressBookIds");
+        card.places.forEach(place -> in.put(AddressBookJson.id(place.book()), true));
+        json.setAll(contact.json().deepCopy());
+        CardMedia.toBlobs(card.id, json);
+        return json;
+    }
+
+    ObjectNode json(Card card) {
+        return json(card, new JsContact(card.item.text(), this::isUid));
+    }
+
+    void requireWritable() {
+        if (isDirectory) {
+            throw new MethodException("accountReadOnly", "the directory is read-only");
+        }
+    }
+}

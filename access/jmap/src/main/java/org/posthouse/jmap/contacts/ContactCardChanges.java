@@ -1,0 +1,45 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.posthouse.calendars.ContactHistory;
+import org.posthouse.jmap.Arguments;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.JmapLimits;
+import org.posthouse.jmap.JmapMethod;
+import org.posthouse.jmap.MethodException;
+
+/// `ContactCard/changes` (RFC 9610 section 3.2). A move changes two paths with one id, and so is an update.
+record ContactCardChanges(JmapContacts contacts) implements JmapMethod {
+    @Override
+    public ObjectNode call(Call call, Arguments arguments) {
+        ContactAccount account = contacts.account(call, arguments.only("accountId", "sinceState", "maxChanges"));
+        String since = arguments.required("sinceState");
+        long max = Math.min(JmapLimits.IDS_MAX, arguments.unsigned("maxChanges").orElse(Long.MAX_VALUE));
+        if (max == 0) {
+            throw MethodException.invalid("maxChanges must be above 0");
+        }
+        ContactHistory.Changed changed = account.since(since, max)
+                .orElseThrow(() -> MethodException.cannotCalculateChanges("unknown or expired state"));
+        Map<String, Boolean> existed = new LinkedHashMap<>();
+        changed.keys()
+                .forEach(key -> existed.merge(
+                        CardPlace.ofKey(key).id(), changed.existed().test(key), Boolean::logicalOr));
+        ObjectNode answer = account.own(Jmap.object())
+                .put("oldState", since)
+                .put("newState", changed.state())
+                .put("hasMoreChanges", changed.more());
+        List.of("created", "updated", "destroyed").forEach(answer::putArray);
+        existed.forEach((id, before) -> {
+            boolean exists = account.card(id).isPresent();
+            if (exists || before) {
+                answer.withArrayProperty(!exists ? "destroyed" : before ? "updated" : "created")
+                        .add(id);
+            }
+        });
+        return answer;
+    }
+}

@@ -1,0 +1,93 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.posthouse.jmap.Arguments;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.JmapLimits;
+import org.posthouse.jmap.JmapMethod;
+import org.posthouse.jmap.index.SearchTerms;
+import org.posthouse.jmap.jscontact.JsContact;
+import org.posthouse.jmap.methods.StandardQuery;
+
+/// `ContactCard/query` (RFC 9610 section 3.3). It also sorts by `name`, which is the full name.
+record ContactCardQuery(JmapContacts contacts) implements JmapMethod {
+    private static final int SHOWN = IndexedCard.FIELDS.indexOf("shown");
+
+    @Override
+    public ObjectNode call(Call call, Arguments arguments) {
+        ContactAccount account = contacts.account(call, StandardQuery.ofQuery(arguments));
+        CardIndexes.Found found = run(call, account, arguments);
+        return account.own(StandardQuery.answer(
+                        call, account.mail, arguments, found.state(), StandardQuery.Results.of(found.ids())))
+                .put("canCalculateChanges", !account.isDirectory);
+    }
+
+    static CardIndexes.Found run(Call call, ContactAccount account, Arguments arguments) {
+        Map<String, String> books = new TreeMap<>();
+        List<String> terms = new ArrayList<>();
+        Predicate<IndexedCard> filter = StandardQuery.filter(arguments, (name, condition) -> {
+            if (!name.equals("inAddressBook")) {
+                return condition(name, condition, terms);
+            }
+            String book = account.book(call.resolve(condition.required(name)))
+                    .map(ContactAccount.Book::name)
+                    .orElse("");
+            books.put(condition.required(name), book);
+            return card -> card.books.contains(book);
+        });
+        Comparator<IndexedCard> order = StandardQuery.sort(arguments, (property, _) -> order(property))
+                .orElse((_, _) -> 0)
+                .thenComparing(card -> card.id);
+        String query = arguments.json().get("filter") + " " + arguments.json().get("sort") + " " + books;
+        return account.contacts.indexes.query(account, query, filter, order);
+    }
+
+    private static Predicate<IndexedCard> condition(String name, Arguments condition, List<String> allTerms) {
+        if (name.matches("(created|updated)(Before|After)")) {
+            long limit = condition.date(name).orElseThrow().getEpochSecond();
+            ToLongFunction<IndexedCard> date = name.startsWith("created") ? card -> card.created : card -> card.updated;
+            boolean before = name.endsWith("Before");
+            return card -> date.applyAsLong(card) != Long.MIN_VALUE && (date.applyAsLong(card) < limit) == before;
+        }
+        int field = IndexedCard.FIELDS.subList(0, SHOWN).indexOf(name);
+        if (field >= 0 || name.equals("text")) {
+            List<String> terms = SearchTerms.of(condition.required(name)).stream()
+                    .map(IndexedCard::fold)
+                    .toList();
+            allTerms.addAll(terms);
+            if (allTerms.size() > JmapLimits.FILTER_TERMS_MAX) {
+                throw StandardQuery.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
+            }
+            return card -> terms.stream()
+                    .allMatch(term ->
+                            field < 0 ? card.contains(term) : card.text(field).contains(term));
+        }
+        if (!List.of("uid", "kind", "hasMember").contains(name)) {
+            throw StandardQuery.unsupportedFilter("cards have no condition " + name);
+        }
+        String value = condition.required(name);
+        return switch (name) {
+            case "uid" -> card -> card.uid.equals(value);
+            case "kind" -> card -> card.kind.equals(value);
+            default -> card -> card.members.contains(JsContact.bare(value));
+        };
+    }
+
+    private static Comparator<IndexedCard> order(String property) {
+        int field = property.equals("name") ? SHOWN : IndexedCard.FIELDS.indexOf(property);
+        return switch (property) {
+            case "created" -> Comparator.comparingLong(card -> card.created);
+            case "updated" -> Comparator.comparingLong(card -> card.updated);
+            case "name", "name/given", "name/surname", "name/surname2" ->
+                Comparator.comparing(card -> card.text(field));
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,140 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.text.Normalizer;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.posthouse.jmap.jscontact.JsContact;
+
+/// What queries need of a card (RFC 9610 section 3.3).
+final class IndexedCard {
+    /// The conditions on text, and then the display name and the rest of what `text` searches.
+    static final List<String> FIELDS = List.of(
+            "name",
+            "name/given",
+            "name/surname",
+            "name/surname2",
+            "nickname",
+            "organization",
+            "email",
+            "phone",
+            "onlineService",
+            "address",
+            "note",
+            "shown",
+            "other");
+
+    private static final int FIELD_CHARS_MAX = 2_000;
+    private static final Pattern MARKS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
+
+    final String id;
+    final String uid;
+    final String kind;
+    final List<String> books;
+    /// Without `urn:uuid:`.
+    final Set<String> members;
+    /// In seconds; [Long#MIN_VALUE] if unknown.
+    final long created;
+    final long updated;
+
+    private final String[] texts;
+
+    IndexedCard(String id, List<String> books, JsonNode card) {
+        this.id = id;
+        this.books = books;
+        uid = card.path("uid").asText();
+        kind = card.path("kind").asText().intern();
+        members = Set.copyOf(card.path("members")
+                .propertyStream()
+                .map(each -> JsContact.bare(each.getKey()))
+                .toList());
+        created = seconds(card.path("created"));
+        updated = seconds(card.path("updated"));
+        JsonNode name = card.path("name");
+        String phones = values(card.path("phones"), "number", "label");
+        String shown = fold(JsContact.displayName(card));
+        String names = fold((name.path("full").asText() + "\n" + values(name, "value")).strip());
+        texts = new String[] {
+            names,
+            component(name, "given"),
+            component(name, "surname"),
+            component(name, "surname2"),
+            values(card.path("nicknames"), "name"),
+            values(card.path("organizations"), "name"),
+            values(card.path("emails"), "address", "label"),
+            phones.isEmpty() ? "" : phones + "\n" + phones.replaceAll("[ ()./-]", ""),
+            values(card.path("onlineServices"), "service", "uri", "user", "label"),
+            values(card.path("addresses"), "value", "full"),
+            values(card.path("notes"), "note"),
+            shown,
+            fold(String.join(
+                            "\n",
+                            values(card.path("titles"), "name"),
+                            values(card.path("links"), "uri"),
+                            values(card.path("personalInfo"), "value"),
+                            String.join(
+                                    "\n",
+                                    card.path("keywords")
+                                            .propertyStream()
+                                            .map(Map.Entry::getKey)
+                                            .toList()))
+                    .strip())
+        };
+    }
+
+    private static long seconds(JsonNode date) {
+        try {
+            return date.isTextual() ? Instant.parse(date.textValue()).getEpochSecond() : Long.MIN_VALUE;
+        } catch (DateTimeParseException _) {
+            return Long.MIN_VALUE;
+        }
+    }
+
+    private static String values(JsonNode within, String... names) {
+        return within.isMissingNode()
+                ? ""
+                : fold(Stream.of(names)
+                        .flatMap(name -> within.findValuesAsText(name).stream())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static String component(JsonNode name, String kind) {
+        return fold(name.path("components")
+                .valueStream()
+                .filter(each -> each.path("kind").asText().equals(kind))
+                .map(each -> each.path("value").asText())
+                .collect(Collectors.joining("\n")));
+    }
+
+    /// Without case and accents.
+    static String fold(String text) {
+        if (text.isEmpty()) {
+            return "";
+        }
+        String cut = text.substring(0, Math.min(text.length(), FIELD_CHARS_MAX));
+        return MARKS.matcher(Normalizer.normalize(cut, Normalizer.Form.NFKD))
+                .replaceAll("")
+                .toUpperCase(Locale.ROOT);
+    }
+
+    /// @param field its place among the [#FIELDS]
+    String text(int field) {
+        return texts[field];
+    }
+
+    boolean contains(String folded) {
+        for (String text : texts) {
+            if (text.contains(folded)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

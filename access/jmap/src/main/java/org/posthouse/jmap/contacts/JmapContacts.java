@@ -1,0 +1,139 @@
+package org.posthouse.jmap.contacts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.posthouse.calendars.DirectoryBooks;
+import org.posthouse.calendars.ItemSource;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jmap.Arguments;
+import org.posthouse.jmap.Blobs;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.JmapMethod;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.mailstore.MailStore;
+
+/// The methods and the capability of RFC 9610, for one virtual server. Address books are in the personal account. The
+/// directory has an account of its own, so that a new colleague does not make clients load all contacts again.
+public final class JmapContacts {
+    public static final String CAPABILITY = "urn:ietf:params:jmap:contacts";
+
+    /// The id of its account, and the name of its one address book.
+    static final String DIRECTORY = "directory";
+
+    final Blobs blobs;
+    final InstantSource clock;
+    final CardIndexes indexes = new CardIndexes();
+
+    private final Supplier<DirectoryImage> people;
+    private final BooleanSupplier listsPeople;
+    private final BooleanSupplier available;
+    private final DirectoryBooks directory = new DirectoryBooks();
+
+    /// @param listsPeople whether the directory is offered
+    /// @param available whether all nodes know address books
+    public JmapContacts(
+            Blobs blobs,
+            Supplier<DirectoryImage> people,
+            BooleanSupplier listsPeople,
+            BooleanSupplier available,
+            InstantSource clock) {
+        this.blobs = blobs;
+        this.people = people;
+        this.listsPeople = listsPeople;
+        this.available = available;
+        this.clock = clock;
+    }
+
+    public static JmapContacts of(Blobs blobs, Supplier<ClusterImage> image) {
+        return new JmapContacts(
+                blobs,
+                () -> image.get().directory(),
+                () -> !image.get().settings().get(MailSettings.DIRECTORY_SEARCH).equals("off"),
+                () -> image.get().featureLevel() >= ClusterImage.CALENDARS_LEVEL,
+                InstantSource.system());
+    }
+
+    public Map<String, JmapMethod> methods() {
+        return Map.of(
+                "AddressBook/get", new AddressBookGet(this),
+                "AddressBook/changes", new AddressBookChanges(this),
+                "AddressBook/set", new AddressBookSet(this),
+                "ContactCard/get", new ContactCardGet(this),
+                "ContactCard/changes", new ContactCardChanges(this),
+                "ContactCard/query", new ContactCardQuery(this),
+                "ContactCard/queryChanges", new ContactCardQueryChanges(this),
+                "ContactCard/set", new ContactCardSet(this),
+                "ContactCard/copy", new ContactCardCopy(this));
+    }
+
+    /// Adds the capability and the directory's account.
+    public void describe(ObjectNode session, String user) {
+        if (!available.getAsBoolean()) {
+            return;
+        }
+        session.withObjectProperty("capabilities").putObject(CAPABILITY);
+        session.withObjectProperty("primaryAccounts").put(CAPABILITY, Ids.account(user));
+        ObjectNode accounts = session.withObjectProperty("accounts");
+        offer(accounts.withObjectProperty(Ids.account(user)), true);
+        if (listsPeople.getAsBoolean()) {
+            offer(
+                    accounts.putObject(DIRECTORY)
+                            .put("name", "Directory")
+                            .put("isPersonal", false)
+                            .put("isReadOnly", true),
+                    false);
+        }
+    }
+
+    /// Section 1.4.1.
+    private static void offer(ObjectNode account, boolean writable) {
+        account.withObjectProperty("accountCapabilities")
+                .putObject(CAPABILITY)
+                .put("maxAddressBooksPerCard", 1)
+                .put("mayCreateAddressBook", writable);
+    }
+
+    /// For push, by type.
+    public Map<String, String> states(MailAccount mail) {
+        if (!mail.personal() || !available.getAsBoolean()) {
+            return Map.of();
+        }
+        ContactAccount account = new ContactAccount(this, mail, false);
+        return Map.of("AddressBook", AddressBookJson.state(account), "ContactCard", account.state());
+    }
+
+    /// A picture or sound inside a card. The caller confirms.
+    public Optional<MailStore.Body> blob(MailAccount mail, String blobId) {
+        return mail.personal()
+                ? CardMedia.read(new ContactAccount(this, mail, false), blobId).map(MimeMessage::body)
+                : Optional.empty();
+    }
+
+    Optional<ItemSource> directory(String user) {
+        return listsPeople.getAsBoolean() ? Optional.of(directory.of(people.get(), user)) : Optional.empty();
+    }
+
+    /// The account that `accountId` names.
+    ContactAccount account(Call call, Arguments arguments) {
+        if (!available.getAsBoolean()) {
+            throw new MethodException(
+                    "accountNotSupportedByMethod", "contacts are available once the upgrade is finished");
+        }
+        if (arguments.required("accountId").equals(DIRECTORY) && listsPeople.getAsBoolean()) {
+            MailAccount own =
+                    call.accounts().local(Ids.account(call.caller().user())).orElseThrow();
+            return new ContactAccount(this, own, true);
+        }
+        return new ContactAccount(this, Writing.personal(call, arguments), false);
+    }
+}
