@@ -5,6 +5,7 @@ import {knows, t} from './words.js';
 export const CORE = 'urn:ietf:params:jmap:core';
 export const MAIL = 'urn:ietf:params:jmap:mail';
 
+export const CONTACTS = 'urn:ietf:params:jmap:contacts';
 export const SHARING = 'urn:ietf:params:jmap:mail:share';
 
 const CAPABILITIES = {
@@ -13,6 +14,8 @@ const CAPABILITIES = {
   VacationResponse: 'urn:ietf:params:jmap:vacationresponse',
   Quota: 'urn:ietf:params:jmap:quota',
   Principal: 'urn:ietf:params:jmap:principals',
+  AddressBook: CONTACTS,
+  ContactCard: CONTACTS,
 };
 const PASSING = [502, 503, 504];
 const ANSWER_MILLIS_MAX = 45_000;
@@ -24,7 +27,10 @@ const REPEAT_MILLIS_MAX = 5 * 60_000;
 /** @type {Record<string, any>} The session resource (RFC 8620, 2), once connect() has returned. */
 export const session = {};
 
-/** Fires 'change' when accounts may have been shared or taken back, and 'availability' when `unavailable` changes. */
+/**
+ * Fires 'change' when accounts may have been shared or taken back, 'availability' when `unavailable` changes, and
+ * 'pushed' when something in the reader's own account may have changed.
+ */
 export const sessionEvents = new EventTarget();
 
 /** Others' accounts whose server did not answer when last asked. */

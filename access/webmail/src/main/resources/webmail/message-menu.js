@@ -1,6 +1,7 @@
 // @ts-check
-// A message's menu: answer, forward or print it, make a rule from it, or block its sender.
+// A message's menu: answer, forward or print it, make a rule from it, or keep or block its sender.
 import {answer} from './answers.js';
+import {contactsOffered} from './contacts/cards.js';
 import {hasOtherRecipients} from './conversation.js';
 import {dialog} from './dialogs.js';
 import {h, toast} from './dom.js';
@@ -10,6 +11,7 @@ import {isMe} from './list.js';
 import {printConversation} from './print.js';
 import {editRule, newRule} from './rule-editor.js';
 import {loadRules, rulesOffered} from './rule-store.js';
+import {loadLook, loadWords} from './sections.js';
 import {loadSenders, setSender} from './senders.js';
 import {t} from './words.js';
 
@@ -24,6 +26,7 @@ export async function messageMenu(accountId, id) {
   const [[{list: [email]}], senders] = await Promise.all([
     call(accountId, ['Email/get', {ids: [id], properties: PROPERTIES}]),
     rulesOffered() ? loadSenders() : /** @type {Awaited<ReturnType<typeof loadSenders>>} */ ({}),
+    loadWords('contacts'),
   ]);
   if (!email) throw new Refusal({type: 'notFound'});
   const from = email.from?.[0]?.email?.toLowerCase() ?? '';
@@ -39,11 +42,16 @@ export async function messageMenu(accountId, id) {
     toast(blocked ? t('senders.unblocked', {from}) : t('senders.blocked', {from}),
       {action: h('button', {onclick: undo}, t('undo'))});
   }
+  async function addContact() {
+    await loadLook('contacts');
+    await (await import('./contacts/section.js')).addSender(email.from[0]);
+  }
   const chosen = await dialog(from || t('unknownSender'), close => h('ul.choices',
     hasOtherRecipients(email) && choice('replyAll', t('replyAll'), () => close(() => answer(id, 'replyAll'))),
     choice('forward', t('forward'), () => close(() => answer(id, 'forward'))),
     choice('attach', t('forwardAsAttachment'), () => close(() => answer(id, 'forwardAttached'))),
     choice('print', t('print'), () => close(() => printConversation(id))),
+    contactsOffered() && from.includes('@') && choice('contacts', t('contacts.add'), () => close(addContact)),
     rulesOffered() && choice('filter', t('rule.fromMessage'), () => close(makeRule)),
     rulesOffered() && from.includes('@') && !isMe({email: from})
       && choice('junk', blocked ? t('senders.unblockThis') : t('senders.blockThis'), () => close(toggleBlock))));

@@ -50,7 +50,10 @@ export const quietly = work => work.catch(failure => {
   if (!(failure instanceof Refusal)) throw failure;
 });
 
-const refreshQuietly = accountIds => quietly(refresh(accountIds));
+function refreshQuietly(accountIds) {
+  if (accountIds.includes(ownAccount())) sessionEvents.dispatchEvent(new Event('pushed'));
+  return quietly(refresh(accountIds));
+}
 
 /** Returns when the connection has failed or fallen silent. */
 function listen(tell) {

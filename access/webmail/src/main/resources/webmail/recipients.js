@@ -1,8 +1,10 @@
-// A field for addresses. It completes them from the mail in Sent and the directory, so there is no address book.
+// A field for addresses. It completes them from the reader's contacts, the mail in Sent and the directory.
+import {findRecipients} from './contacts/cards.js';
 import {h, iconButton, nameOf} from './dom.js';
 import {folderByRole} from './folders.js';
 import {isAddress, parseAddresses, same} from './headers.js';
 import {call, ownAccount, resultOf, session} from './jmap.js';
+import {quietly} from './push.js';
 import {t} from './words.js';
 
 const SUGGESTIONS_MAX = 6;
@@ -50,19 +52,26 @@ async function learnColleagues(text) {
 const folded = text =>
   ` ${text}`.normalize('NFD').replace(/\p{M}/gu, '').replace(/[^\p{L}\p{N}]+/gu, ' ').toLowerCase();
 
-/** Those whom the reader writes to most come first, then colleagues. */
-function suggestionsFor(text, taken) {
+/** Groups come first, then those whom the reader writes to most, then contacts, then colleagues. */
+function suggestionsFor(text, taken, contacts) {
   const sought = folded(text).match(/ \S+/g);
-  return [...new Map([...colleagues, ...writtenTo]).values()]
-    .map(person => ({...person, name: person.name ?? colleagues.get(person.email.toLowerCase())?.name}))
-    .filter(({name, email}) => sought.every(word => folded(`${name ?? ''} ${email}`).includes(word)))
-    .filter(person => !taken.some(each => same(each, person)))
-    .sort((a, b) => (b.emailIds?.size ?? 0) - (a.emailIds?.size ?? 0)).slice(0, SUGGESTIONS_MAX);
+  const cards = new Map(contacts.filter(each => each.email).map(each => [each.email.toLowerCase(), each]));
+  const people = [...new Map([...cards, ...colleagues, ...writtenTo])].map(([key, person]) => ({
+    ...person, words: cards.get(key)?.words, name: cards.get(key)?.name ?? person.name ?? colleagues.get(key)?.name,
+  })).sort((a, b) => (b.emailIds?.size ?? 0) - (a.emailIds?.size ?? 0));
+  return [...contacts.filter(each => each.members), ...people]
+    .filter(({name, email, words}) => sought.every(word => folded([name, email, words].join(' ')).includes(word)))
+    .filter(found => (found.members ?? [found]).some(person => !taken.some(each => same(each, person))))
+    .slice(0, SUGGESTIONS_MAX);
 }
+
+const addressLine = ({email, members}) =>
+  members ? members.slice(0, 3).map(nameOf).join(', ') + (members.length > 3 ? ` +${members.length - 3}` : '') : email;
 
 /** Edits `people` in place. Returns the element, and `commit`, which takes in what is typed so far. */
 export function recipientField(name, label, people, edited) {
   let suggestions = [];
+  let contacts = [];
   let active = 0;
   let timer;
   const chips = h('span.chips');
@@ -88,7 +97,7 @@ export function recipientField(name, label, people, edited) {
         event.preventDefault();
         add([person]);
       },
-    }, h('bdi', nameOf(person)), person.name && h('small', person.email))));
+    }, h('bdi', nameOf(person)), person.name && h('small', addressLine(person)))));
     options.hidden = !suggestions.length;
     input.ariaExpanded = !options.hidden;
     if (options.hidden) input.removeAttribute('aria-activedescendant');
@@ -98,13 +107,13 @@ export function recipientField(name, label, people, edited) {
   function suggest() {
     // A whole address is meant as typed, even if a longer one begins with it.
     const whole = isAddress(input.value.trim()) && /@.*\./.test(input.value);
-    suggestions = folded(input.value).trim() && !whole ? suggestionsFor(input.value, people) : [];
+    suggestions = folded(input.value).trim() && !whole ? suggestionsFor(input.value, people, contacts) : [];
     active = 0;
     drawOptions();
   }
 
   function add(more) {
-    for (const {name, email} of more) {
+    for (const {name, email} of more.flatMap(each => each.members ?? each)) {
       if (!people.some(each => same(each, {email}))) people.push({name: name ?? null, email});
     }
     input.value = '';
@@ -127,9 +136,13 @@ export function recipientField(name, label, people, edited) {
     if (/@[^"]*[,;]\s*$/.test(input.value)) return commit();
     suggest();
     const text = input.value.trim();
-    if (text.length < 2 || suggestions.length === SUGGESTIONS_MAX) return;
+    if (text.length < 2) return;
+    const learnContacts = () => quietly(findRecipients(text).then(found => {
+      if (input.value.trim() === text) contacts = found;
+    }));
+    const looks = [learnContacts, ...suggestions.length < SUGGESTIONS_MAX ? [learnColleagues, learnOlder] : []];
     const more = () => active || input.value.trim() !== text || suggest();
-    timer = setTimeout(() => [learnColleagues, learnOlder].forEach(look => look(text).then(more)), TYPING_MILLIS);
+    timer = setTimeout(() => looks.forEach(look => look(text).then(more)), TYPING_MILLIS);
   }
 
   /** A field of one line would lose the line ends of a list. */

@@ -1,13 +1,144 @@
 // @ts-check
-// The contacts section's entry (sections.js).
+// The contacts section's entry (sections.js). Its keys are book (an id, "groups" or "directory"; none for all), q (a
+// search), card, and account if the card is not in that of the list.
 import '../rest.js';
-import {blank, commandButton, h} from '../dom.js';
+import {blank, commandButton, fill, h, icon, iconButton} from '../dom.js';
+import {ownAccount, sessionEvents} from '../jmap.js';
+import {quietly} from '../push.js';
+import {link, route} from '../route.js';
+import {goInSection, sectionKeys} from '../sections.js';
 import {t} from '../words.js';
+import {books, contactEvents, deleteBook, loadBooks, nameBook} from './books.js';
+import {DIRECTORY, contactAccounts, contactsOffered} from './cards.js';
+import {actions, details, showCard} from './details.js';
+import {editContact} from './editor.js';
+import {editGroup} from './group-editor.js';
+import {count, draw, focusCard, scroller, showRows, step} from './rows.js';
+
+export {addSender} from './editor.js';
+
+const GROUPS = 'groups';
+const TYPING_MILLIS = 200;
+
+const tree = h('div.tree');
+const title = h('h1');
+const bookTools = h('span.line');
+let timer = 0;
+const search = h('input', {
+  type: 'search', maxlength: 200, placeholder: t('contacts.search'), 'aria-label': t('contacts.search'),
+  oninput() {
+    clearTimeout(timer);
+    timer = setTimeout(() => route().section === 'contacts' && goInSection({q: search.value}, {replace: true}), TYPING_MILLIS);
+  },
+  onkeydown: (/** @type {KeyboardEvent} */ event) => ['ArrowDown', 'Enter'].includes(event.key) && step(0),
+});
+const panes = h('div.contacts-panes',
+  h('div.contacts-list',
+    h('div.search', {role: 'search'}, h('div.search-line',
+      commandButton('drawer', 'menu', t('contacts.books'), {class: 'narrow'}), h('div.search-box', icon('search'), search))),
+    h('div.list-head', title, count, bookTools),
+    scroller,
+    h('button.primary.floating', {onclick: create}, icon('plus'), t('contacts.new'))),
+  details);
+
+/** Of the reader's cards, and which list and card were loaded at that state. */
+const loaded = {state: '', list: '', card: ''};
+
+/** @type {import('../sections.js').Shortcut[]} */
+export const shortcuts = [
+  [() => step(1), t('contacts.next'), 'j'],
+  [() => step(-1), t('contacts.previous'), 'k'],
+  [() => document.querySelector('.app.drawer .sidebar [data-command=drawer]')?.dispatchEvent(
+    new Event('click', {bubbles: true})) ?? actions.close(), t('back'), 'u', 'Escape'],
+  [() => search.focus(), t('contacts.search'), '/'],
+  [create, t('contacts.new'), 'n'],
+  [actions.write, t('contacts.write'), 'c'],
+  [actions.edit, t('contacts.edit'), 'e'],
+  [actions.remove, t('delete'), '#', 'Delete'],
+];
+
+/** @param {string | undefined} id of a card that was saved */
+function open(id) {
+  if (id) goInSection({card: id, account: ownAccount(), ...sectionKeys().book === DIRECTORY && {book: ''}});
+}
+
+async function create() {
+  if (books.length) open(await editContact({}));
+}
 
 /** @param {import('../sections.js').Frame} frame */
-export function start({pane}) {
-  pane.append(
-    h('div.contacts-head',
-      commandButton('drawer', 'menu', t('folders'), {class: 'narrow'}), h('h1', t('section.contacts'))),
-    blank('contacts', t('contacts.none')));
+export function start({side, pane}) {
+  if (!contactsOffered()) return pane.append(
+    commandButton('drawer', 'menu', t('folders'), {class: 'narrow'}), blank('contacts', t('contacts.unavailable')));
+  side.append(h('button.primary.write', {onclick: create}, icon('plus'), t('contacts.new')), tree);
+  pane.append(panes);
+  const again = () => route().section === 'contacts' && quietly(refresh());
+  contactEvents.addEventListener('change', again);
+  sessionEvents.addEventListener('pushed', again);
+}
+
+export async function show() {
+  if (!panes.isConnected) return;
+  // The sidebar stays, and the page may have been away.
+  await Promise.all([books.length && drawAll(), refresh()]);
+}
+
+async function refresh() {
+  const state = await loadBooks();
+  if (state !== loaded.state) Object.assign(loaded, {state, list: '', card: ''});
+  if (route().section === 'contacts') await drawAll();
+}
+
+async function drawAll() {
+  const {book = '', q = '', card = '', account} = sectionKeys();
+  const chosen = books.find(each => each.id === book);
+  const accountId = book === DIRECTORY && contactAccounts().includes(book) ? book : ownAccount();
+  drawSide(book);
+  title.textContent = chosen?.name
+    ?? (accountId === DIRECTORY ? t('contacts.directory') : book === GROUPS ? t('contacts.groups') : t('contacts.all'));
+  const current = () => /** @type {import('./books.js').Book} */ (books.find(each => each.id === sectionKeys().book));
+  fill(bookTools,
+    chosen && iconButton('write', t('contacts.renameBook'), {onclick: () => nameBook(current())}),
+    chosen && !chosen.isDefault && iconButton('trash', t('contacts.deleteBook'), {onclick: () => deleteBook(current())}));
+  if (document.activeElement !== search) search.value = q;
+  const closed = !card && panes.dataset.card;
+  panes.dataset.card = card;
+  draw();
+  if (closed && !document.activeElement?.closest('input, dialog, .sidebar')) focusCard(closed);
+  const filter = {inAddressBook: chosen?.id, kind: book === GROUPS ? 'group' : undefined, text: q.trim() || undefined};
+  const empty = filter.text ? t('contacts.noMatch') : book === GROUPS ? t('contacts.noGroups') : t('contacts.none');
+  await Promise.all([
+    unlessLoaded('list', [accountId, filter], () => showRows(accountId, filter, empty)),
+    unlessLoaded('card', [accountId, account, card, book, q, books], () => showCard(account ?? accountId, card)),
+  ]);
+}
+
+/**
+ * @param {'list' | 'card'} what
+ * @param {unknown} key
+ * @param {() => Promise<unknown>} load
+ */
+async function unlessLoaded(what, key, load) {
+  if (loaded[what] === JSON.stringify(key)) return;
+  loaded[what] = JSON.stringify(key);
+  await load().catch(failure => {
+    loaded[what] = '';
+    throw failure;
+  });
+}
+
+/** @param {string} chosen */
+function drawSide(chosen) {
+  /** @type {(book: string, picture: string, name: string) => unknown} */
+  const entry = (book, picture, name) => h('li', h('a',
+    {href: link({section: 'contacts', book}), 'aria-current': book === chosen && 'page', 'data-key': `book${book}`},
+    icon(picture), h('bdi', name)));
+  fill(tree,
+    h('ul', entry('', 'contacts', t('contacts.all')),
+      contactAccounts().includes(DIRECTORY) && entry(DIRECTORY, 'house', t('contacts.directory'))),
+    h('div.group', h('span', t('contacts.groups')),
+      iconButton('plus', t('contacts.newGroup'), {onclick: async () => open(await editGroup({}))})),
+    h('ul', entry(GROUPS, 'public', t('contacts.allGroups'))),
+    h('div.group', h('span', t('contacts.books')), iconButton('plus', t('contacts.newBook'), {onclick: () => nameBook()})),
+    h('ul', books.map(book => entry(book.id, 'folder', book.name))));
 }

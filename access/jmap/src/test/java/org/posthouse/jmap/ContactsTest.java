@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,10 @@ import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.jmap.contacts.JmapContacts;
+import org.posthouse.jmap.jscontact.CardCheck;
+import org.posthouse.jmap.jscontact.CardEdit;
+import org.posthouse.jmap.jscontact.JsContact;
+import org.posthouse.jmap.methods.StandardSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
@@ -277,6 +282,36 @@ class ContactsTest {
     void refuses(String properties, String error) {
         put("a.vcf", APPLE);
         assertThat(create(properties).at("/notCreated/a/type").asText()).isEqualTo(error);
+    }
+
+    @Test
+    void anyValueAnywhereIsStoredOrRefused() {
+        JsContact old = new JsContact(APPLE, _ -> false);
+        List<String> paths = new ArrayList<>(CardCheck.PROPERTIES);
+        old.json().properties().forEach(map -> map.getValue().properties().forEach(entry -> {
+            paths.add(map.getKey() + "/" + entry.getKey());
+            entry.getValue()
+                    .fieldNames()
+                    .forEachRemaining(name -> paths.add(map.getKey() + "/" + entry.getKey() + "/" + name));
+        }));
+        int stored = 0;
+        for (String path : paths) {
+            for (JsonNode value : json(
+                    "[null, 7, true, '', 'a\\r\\nEND:VCARD', [], [null], [[]], {}, {a: null}, {a: {}}, {'\\n': true}]")) {
+                try {
+                    String text = CardEdit.apply(
+                            old, StandardSet.patched(old.json(), Jmap.object().set(path, value)));
+                    assertThat(ContactCards.check(text).uid()).as(text).isEqualTo("A-1");
+                    stored++;
+                } catch (SetError e) {
+                    assertThat(e.json().get("type").asText()).isEqualTo("invalidProperties");
+                }
+            }
+        }
+        assertThat(stored).isGreaterThan(100);
+        assertThat(get(put("a.vcf", card("u", "FN:A|JSPROP;JSPTR=emails:{\"e\":5}")))
+                        .has("emails"))
+                .isFalse();
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.posthouse.jmap.SetError;
 /// Makes a vCard say what a client has made of its JSON. Lines whose JSON is the same stay as they were written, and
 /// a changed line keeps its place, its group and the parameters that the change is not about.
 public final class CardEdit {
-    private static final Pattern LINE_END = Pattern.compile("(?:\r*+\n|\r)++(?![ \t])");
+    private static final Pattern LINE_END = Pattern.compile("(?<![\r\n])[\r\n]++(?![ \t])");
     private static final Set<String> STRUCTURE = Set.of("BEGIN", "END", "VERSION", "UID");
 
     private final JsContact old;
@@ -258,9 +258,13 @@ public final class CardEdit {
         members("/relatedTo", (other, value) -> {
             Map<String, String> parameters =
                     new LinkedHashMap<>(other.contains(":") ? Map.of() : Map.of("VALUE", "text"));
-            value.path("relation")
-                    .fieldNames()
-                    .forEachRemaining(type -> parameters.merge("TYPE", CardSyntax.quote(type), (a, b) -> a + "," + b));
+            List<String> types = value.path("relation")
+                    .propertyStream()
+                    .map(type -> CardSyntax.quote(type.getKey()))
+                    .toList();
+            if (!types.isEmpty()) {
+                parameters.put("TYPE", String.join(",", types));
+            }
             return new VProperty("RELATED", parameters, CardSyntax.escape(other));
         });
     }
@@ -349,7 +353,7 @@ public final class CardEdit {
             if (aligned
                     && parts.stream().noneMatch(replaced::containsKey)
                     && !replaced.containsKey(old.lines.get(at))) {
-                out.append(written.get(at + 1).replaceAll("\r*+\n|\r", "\r\n")).append("\r\n");
+                out.append(written.get(at + 1).replaceAll("[\r\n]+", "\r\n")).append("\r\n");
             } else {
                 parts.forEach(part -> append(replaced.getOrDefault(part, List.of(part)), out));
             }

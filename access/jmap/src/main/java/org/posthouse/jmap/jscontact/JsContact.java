@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.VProperty;
 import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.SetError;
 
 /// A vCard read as JSContact, and the lines that each part came from.
 public final class JsContact {
@@ -59,7 +61,7 @@ public final class JsContact {
     /// Entries whose key depends on an earlier line, by pointer.
     final Set<String> twins = new HashSet<>();
     /// The JSPROP lines that count.
-    final List<VProperty> extensions = new ArrayList<>();
+    final Set<VProperty> extensions = Collections.newSetFromMap(new IdentityHashMap<>());
 
     final Predicate<String> isUid;
 
@@ -84,10 +86,9 @@ public final class JsContact {
                 rest.add(line);
             }
         }
+        extend(rest.stream().filter(line -> line.name().equals("JSPROP")).toList());
         for (VProperty line : rest) {
-            if (line.name().equals("JSPROP") && ExtensionLines.apply(line, json)) {
-                extensions.add(line);
-            } else if (!(line.name().equals("X-ABLABEL") && labelled.contains(group(line)))) {
+            if (!extensions.contains(line) && !(line.name().equals("X-ABLABEL") && labelled.contains(group(line)))) {
                 unconverted.add(line);
                 json.withArrayProperty("vCardProps").add(jCard(line));
             }
@@ -99,6 +100,25 @@ public final class JsContact {
                 .ifPresent(_ -> json.withObjectProperty("name").remove("full"));
         if (json.path("name").isEmpty()) {
             json.remove("name");
+        }
+    }
+
+    /// None counts if they make the card invalid.
+    private void extend(List<VProperty> found) {
+        if (found.isEmpty()) {
+            return;
+        }
+        ObjectNode plain = json.deepCopy();
+        for (VProperty line : found) {
+            if (ExtensionLines.apply(line, json)) {
+                extensions.add(line);
+            }
+        }
+        try {
+            CardCheck.check(plain, json);
+        } catch (SetError _) {
+            json.removeAll().setAll(plain);
+            extensions.clear();
         }
     }
 

@@ -1,0 +1,61 @@
+// @ts-check
+// The reader's address books, and changes to them and their cards.
+import '../rest.js';
+import {buttons, confirmed, dialog, form} from '../dialogs.js';
+import {field, h} from '../dom.js';
+import {Refusal, call, ownAccount} from '../jmap.js';
+import {goInSection} from '../sections.js';
+import {t} from '../words.js';
+
+/** @typedef {{id: string, name: string, isDefault: boolean, sortOrder: number}} Book */
+
+/** @type {Book[]} the default one first */
+export let books = [];
+
+/** Fires 'change' after this page has changed something. */
+export const contactEvents = new EventTarget();
+
+/** Resolves to the state of the cards. */
+export async function loadBooks() {
+  const [{list}, {state}] = await call(ownAccount(), ['AddressBook/get', {}], ['ContactCard/get', {ids: []}]);
+  books = /** @type {Book[]} */ (list)
+    .map(book => book.isDefault && book.name === 'Contacts' ? {...book, name: t('contacts.firstBook')} : book)
+    .sort((a, b) => +b.isDefault - +a.isDefault || a.sortOrder - b.sortOrder || a.name.localeCompare(b.name));
+  return /** @type {string} */ (state);
+}
+
+/**
+ * Makes one change. Resolves to the id of what it created, if anything.
+ * @param {string} method
+ * @param {object} given
+ * @returns {Promise<string>}
+ */
+export async function change(method, given) {
+  const [result] = await call(ownAccount(), [method, given, {partial: true}]);
+  contactEvents.dispatchEvent(new Event('change'));
+  const [problem] = Object.values({...result.notCreated, ...result.notUpdated, ...result.notDestroyed});
+  if (!problem) return result.created?.new.id;
+  /** @type {Record<string, string>} The words of the mail would speak of messages. */
+  const own = {notFound: t('contacts.gone'), invalidPatch: t('contacts.changed'), tooLarge: t('contacts.tooLarge')};
+  throw new Refusal(own[problem.type] ? {description: own[problem.type]} : problem);
+}
+
+/** @param {Book} [book] none for a new one */
+export function nameBook(book) {
+  return dialog(book ? t('contacts.renameBook') : t('contacts.newBook'), close => form(
+    async (/** @type {{name: string}} */ {name}) => {
+      const named = {name: name.trim()};
+      const id = await change('AddressBook/set', book ? {update: {[book.id]: named}} : {create: {new: named}});
+      close();
+      if (id) goInSection({book: id, card: '', q: ''});
+    },
+    field(t('name'), h('input', {name: 'name', value: book?.name, required: true, maxlength: 80, pattern: '.*\\S.*'})),
+    buttons(close, t('save'))));
+}
+
+/** @param {Book} book */
+export async function deleteBook(book) {
+  if (!await confirmed(t('contacts.deleteBook'), t('contacts.deleteBookAsk', {name: book.name}), t('delete'))) return;
+  await change('AddressBook/set', {destroy: [book.id], onDestroyRemoveContents: true});
+  goInSection({book: '', card: ''}, {replace: true});
+}

@@ -1,0 +1,123 @@
+// @ts-check
+// Reads contacts (RFC 9610). The composer uses this too, so it needs none of the section's words.
+import {isAddress} from '../headers.js';
+import {CONTACTS, call, ownAccount, resultOf, session} from '../jmap.js';
+
+/** @typedef {Record<string, any>} Card a ContactCard, with the `accountId` that it came from */
+/** @typedef {{name: ?string, email: string}} Person */
+/** @typedef {Person & {words: string, members?: Person[]}} Recipient a group has members, and no address */
+
+export const DIRECTORY = 'directory';
+export const BRIEF = ['uid', 'kind', 'name', 'nicknames', 'organizations', 'emails', 'phones', 'media', 'members'];
+
+const NAME_ORDER = ['title', 'given', 'given2', 'surname', 'surname2', 'generation', 'credential'];
+const UIDS_PER_QUERY = 90;
+const COMPLETIONS_READ = 100;
+const GROUPS_EXPANDED = 3;
+const WORDS_MAX = 8;
+
+export const contactsOffered = () => CONTACTS in session.primaryAccounts;
+
+/** The reader's own, and the directory if there is one. */
+export const contactAccounts = () => [ownAccount(), DIRECTORY].filter(id => session.accounts[id]);
+
+/**
+ * The entries of one of a card's maps, the preferred one first.
+ * @param {Record<string, any> | undefined} map
+ * @returns {Record<string, any>[]}
+ */
+export const entries = map => Object.values(map ?? {}).filter(Boolean).sort((a, b) => (a.pref ?? 101) - (b.pref ?? 101));
+
+/** @param {Record<string, any>} [name] */
+export function joinedName(name) {
+  /** @type {{kind: string, value: string}[]} */
+  const parts = (name?.components ?? []).filter((/** @type {any} */ part) => part.kind !== 'separator');
+  if (!name?.isOrdered) parts.sort((a, b) => NAME_ORDER.indexOf(a.kind) - NAME_ORDER.indexOf(b.kind));
+  return parts.map(part => part.value).join(' ');
+}
+
+/** @type {(card: Card) => string} */
+const properName = card => card.name?.full?.trim() || joinedName(card.name)
+  || entries(card.organizations)[0]?.name || entries(card.nicknames)[0]?.name || '';
+
+/** @type {(card: Card) => string} */
+export const cardName = card =>
+  properName(card) || entries(card.emails)[0]?.address || entries(card.phones)[0]?.number || '';
+
+/** @type {(card: Card) => Person[]} */
+export const addressesOf = card => entries(card.emails)
+  .map(({address}) => ({name: properName(card) || null, email: String(address).trim()}))
+  .filter(({email}) => isAddress(email));
+
+/**
+ * A part of the cards that match, in the order of their names.
+ * @param {string} accountId
+ * @param {object} query the arguments of ContactCard/query
+ * @returns {Promise<{cards: Card[], total: number, state: string}>}
+ */
+export async function findCards(accountId, query) {
+  const [{ids, total, queryState}, {list}] = await call(accountId,
+    ['ContactCard/query', {sort: [{property: 'name'}], calculateTotal: true, ...query}],
+    ['ContactCard/get', {'#ids': resultOf(0, 'ContactCard/query', '/ids'), properties: BRIEF}]);
+  const byId = new Map(list.map((/** @type {Card} */ card) => [card.id, {...card, accountId}]));
+  return {cards: ids.flatMap((/** @type {string} */ id) => byId.get(id) ?? []), total, state: queryState};
+}
+
+/**
+ * Those members of a group that exist. A member may also be just an address.
+ * @param {Card} group
+ */
+export async function membersOf(group) {
+  const uids = Object.keys(group.members ?? {});
+  /** @type {Map<string, Card>} */
+  const found = new Map(uids.filter(uid => /^mailto:/i.test(uid))
+    .map(uid => [uid, {uid, emails: {only: {address: uid.slice('mailto:'.length)}}}]));
+  for (const accountId of contactAccounts()) {
+    const missing = uids.filter(uid => !found.has(uid));
+    for (let at = 0; at < missing.length; at += UIDS_PER_QUERY) {
+      const conditions = missing.slice(at, at + UIDS_PER_QUERY).map(uid => ({uid}));
+      const {cards} = await findCards(accountId, {filter: {operator: 'OR', conditions}, limit: 500});
+      cards.forEach(card => found.set(card.uid, card));
+    }
+  }
+  return [...found.values()].sort((a, b) => cardName(a).localeCompare(cardName(b)));
+}
+
+/**
+ * Whom mail to a card goes to: its preferred address, or that of each member, also in groups inside the group.
+ * @param {Card} card
+ * @param {Set<string>} [seen]
+ * @returns {Promise<Person[]>}
+ */
+export async function recipientsOf(card, seen = new Set()) {
+  if (seen.has(card.uid)) return [];
+  seen.add(card.uid);
+  if (card.kind !== 'group') return addressesOf(card).slice(0, 1);
+  /** @type {Map<string, Person>} */
+  const people = new Map();
+  for (const member of await membersOf(card)) {
+    (await recipientsOf(member, seen)).forEach(person => people.set(person.email.toLowerCase(), person));
+  }
+  return [...people.values()];
+}
+
+/**
+ * The reader's contacts and groups that may complete a text: one entry for each address, and one for each group.
+ * @param {string} text
+ * @returns {Promise<Recipient[]>}
+ */
+export async function findRecipients(text) {
+  const words = text.match(/[\p{L}\p{N}]{1,100}/gu)?.slice(0, WORDS_MAX);
+  if (!words || !contactsOffered()) return [];
+  const conditions = words.map(word =>
+    ({operator: 'OR', conditions: ['name', 'nickname', 'organization', 'email'].map(key => ({[key]: word}))}));
+  const {cards} = await findCards(ownAccount(), {filter: {operator: 'AND', conditions}, limit: COMPLETIONS_READ});
+  const groups = await Promise.all(cards.filter(card => card.kind === 'group').slice(0, GROUPS_EXPANDED)
+    .map(async group => ({name: cardName(group), email: '', words: '', members: await recipientsOf(group)})));
+  return [
+    ...groups.filter(group => group.members.length),
+    ...cards.flatMap(card => addressesOf(card).map(person => ({
+      ...person, words: [...entries(card.nicknames), ...entries(card.organizations)].map(each => each.name).join(' '),
+    }))),
+  ];
+}

@@ -1,0 +1,195 @@
+package org.posthouse.webmail;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.posthouse.webmail.MailTab.FIXTURE;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ContactsBrowserTest {
+    private static final String PIXEL =
+            "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
+    private static final List<String> KEPT = List.of(
+            "item1.EMAIL;type=INTERNET;type=pref:jo@partner.example",
+            "item1.X-ABLabel:Choir",
+            "ORG:Acme <b>;Sales",
+            "ADR;type=HOME:;;Hauptstr. 1\\nHinterhaus;Köln;;50667;Germany",
+            "URL:javascript:alert(1)",
+            "BDAY:--0415",
+            "X-Unknown:kept");
+
+    private final WebClient client = WebClient.create();
+    private final String cards = "/dav/addressbooks/" + client.user() + "/default/";
+    private MailTab tab;
+
+    private void put(String uid, String lines) {
+        String text = "BEGIN:VCARD|VERSION:3.0|UID:" + uid + "|" + lines + "|END:VCARD|";
+        assertThat(client.dav("PUT", cards + uid + ".vcf", text.replace("|", "\r\n"))
+                        .statusCode())
+                .isEqualTo(201);
+    }
+
+    private Locator field(String label) {
+        return tab.page.locator("dialog").getByLabel(label, new Locator.GetByLabelOptions().setExact(true));
+    }
+
+    private Locator row(String name) {
+        return tab.withText(".contacts-rows a", name);
+    }
+
+    private void save() {
+        tab.button("Save").click();
+        assertThat(tab.page.locator("dialog")).hasCount(0);
+    }
+
+    @Test
+    void contactsAreEditedGroupedAndWrittenTo() throws IOException {
+        put("jo", "FN:Jörg Müller|N:Müller;Jörg;;;|TEL;type=CELL:+49 171 5550100|" + String.join("|", KEPT));
+        FIXTURE.add(client.user(), "From: \"Okafor, Mia\" <mia@partner.example>\r\nSubject: Hello\r\n\r\nHi\r\n");
+        try (MailTab opened = MailTab.open(client.user())) {
+            tab = opened;
+            addTheSender();
+            edit();
+            group();
+            addressBooks();
+            complete();
+        }
+    }
+
+    private void addTheSender() throws IOException {
+        tab.openConversation("Hello");
+        tab.page.locator("[data-command=messageMenu]").click();
+        tab.button("Add to contacts").click();
+        assertThat(field("Last name")).hasValue("Okafor");
+        save();
+        tab.button("Show").click();
+        assertThat(tab.page.locator(".contacts-card")).containsText("mia@partner.example");
+        put("pushed", "FN:Zoe Pushed");
+        assertThat(row("Zoe Pushed")).isVisible();
+        row("Zoe Pushed").click();
+        tab.withText(".contacts-card", "Zoe").waitFor();
+        tab.page.keyboard().press("#");
+        tab.button("Delete").click();
+        assertThat(row("Zoe Pushed")).hasCount(0);
+        assertThat(client.dav("GET", cards + "pushed.vcf", "").statusCode()).isEqualTo(404);
+        tab.inspect("contacts-list");
+    }
+
+    private void edit() throws IOException {
+        row("Jörg Müller").click();
+        assertThat(tab.page.locator(".contacts-card")).containsText("15 April");
+        assertThat(tab.page.locator(".contacts-card a[href^=javascript]")).hasCount(0);
+        tab.page.keyboard().press("e");
+        field("First name").fill("Georg");
+        tab.button("Add a phone number").click();
+        tab.page.keyboard().type("0221 123");
+        tab.page
+                .locator("dialog [type=file]")
+                .setInputFiles(new FilePayload(
+                        "a.png", "image/png", Base64.getDecoder().decode(PIXEL)));
+        tab.page.locator("dialog img").waitFor();
+        field("Day").fill("31");
+        tab.button("Save").click();
+        tab.withText(".problem", "not a date").waitFor();
+        field("Day").fill("15");
+        tab.inspect("contacts-editor");
+        save();
+        assertThat(row("Georg Müller").locator("img")).hasJSProperty("naturalWidth", 1);
+        assertThat(client.dav("GET", cards + "jo.vcf", "").body())
+                .contains(KEPT)
+                .contains("FN:Georg Müller", "N:Müller;Georg;;;", ":0221 123", "PHOTO;ENCODING=b;TYPE=JPEG");
+        tab.withText(".contacts-card", "0221 123").waitFor();
+        tab.inspect("contacts-card");
+    }
+
+    private void group() throws IOException {
+        String colleague = FIXTURE.user();
+        tab.button("New group").click();
+        field("Name").fill("Singers");
+        for (String member : List.of("muller", "okafor", colleague)) {
+            field("Add a member").fill(member);
+            field("Add a member").press("Enter");
+            assertThat(field("Add a member")).isEmpty();
+        }
+        field("Add a member").fill("example");
+        tab.page.locator(".contacts-offers button").first().waitFor();
+        tab.inspect("contacts-group-editor");
+        save();
+        assertThat(tab.page.locator(".contacts-card .contacts-row")).hasCount(3);
+        tab.inspect("contacts-group");
+        tab.withText(".contacts-card a", colleague).click();
+        tab.button("Add to contacts").click();
+        assertThat(row(colleague)).isVisible();
+    }
+
+    private void addressBooks() {
+        tab.button("New address book").click();
+        field("Name").fill("Club");
+        save();
+        tab.withText(".contacts-list h1", "Club").waitFor();
+        tab.page.keyboard().press("n");
+        field("Company").fill("Tennis Ltd");
+        save();
+        assertThat(tab.page.locator(".contacts-rows a")).hasCount(1);
+        tab.button("Delete address book").click();
+        tab.button("Delete").click();
+        assertThat(tab.page.locator(".contacts-rows a")).hasCount(4);
+        tab.withText(".tree a", "Directory").click();
+        tab.page.getByLabel("Search contacts").fill(client.user());
+        assertThat(tab.page.locator(".contacts-rows a")).hasCount(1);
+        row(client.user()).click();
+        tab.button("Write mail").click();
+        assertThat(tab.page.locator(".chip bdi")).hasText(client.user());
+    }
+
+    private void complete() throws IOException {
+        Locator to = tab.page.locator("#to-field");
+        to.fill("acme");
+        assertThat(tab.page.locator("[role=option]")).containsText("Georg Müller");
+        to.fill("sing");
+        assertThat(tab.page.locator("[role=option]")).containsText("Singers");
+        tab.inspect("contacts-completion");
+        to.press("Enter");
+        assertThat(tab.page.locator(".chip")).hasCount(4);
+    }
+
+    /// Try `-Dcards=10000`.
+    @Test
+    void aLongListLoadsWhatShows() throws IOException {
+        int count = Integer.getInteger("cards", 250);
+        String account = client.account();
+        String book = ContactsHttpTest.call(client, account, "AddressBook/get", "'ids':null")
+                .at("/list/0/id")
+                .asText();
+        for (int from = 0; from < count; from += 250) {
+            String create = IntStream.range(from, from + 250)
+                    .mapToObj(at -> "'c%d':{'addressBookIds':{'%s':true},'name':{'full':'Person %06d'}}"
+                            .formatted(at, book, at))
+                    .collect(Collectors.joining(","));
+            assertThat(ContactsHttpTest.call(client, account, "ContactCard/set", "'create':{" + create + "}")
+                            .get("created")
+                            .size())
+                    .isEqualTo(250);
+        }
+        try (MailTab opened = MailTab.open(client.user())) {
+            tab = opened;
+            Page page = tab.page;
+            tab.withText(".switcher a", "Contacts").click();
+            row("Person 000000").focus();
+            page.keyboard().press("End");
+            assertThat(row("Person %06d".formatted(count - 1))).isFocused();
+            assertThat(page.locator(".contacts-rows li").count()).isLessThan(50);
+            page.keyboard().press("/");
+            page.keyboard().type("000123");
+            assertThat(page.locator(".contacts-rows a")).hasText(new String[] {"Person 000123"});
+        }
+    }
+}
