@@ -26,7 +26,8 @@ export const contactAccounts = () => [ownAccount(), DIRECTORY].filter(id => sess
  * @param {Record<string, any> | undefined} map
  * @returns {Record<string, any>[]}
  */
-export const entries = map => Object.values(map ?? {}).filter(Boolean).sort((a, b) => (a.pref ?? 101) - (b.pref ?? 101));
+export const entries = map =>
+  Object.values(map ?? {}).filter(Boolean).sort((a, b) => (a.pref ?? 101) - (b.pref ?? 101));
 
 /** @param {Record<string, any>} [name] */
 export function joinedName(name) {

@@ -141,7 +141,8 @@ function facts(card, groups) {
       return write({to: [shown && addressesOf(shown).find(each => each.email === email) || {name: null, email}]});
     }}, email);
   /** @param {string} number */
-  const dial = number => h('a', {href: `tel:${number.replace(/;.*|\(0\)|[^\d+]/g, '')}`}, number.replace(/^tel:/i, ''));
+  const dial = number =>
+    h('a', {href: `tel:${number.replace(/;.*|\(0\)|[^\d+]/g, '')}`}, number.replace(/^tel:/i, ''));
   return h('dl.contacts-facts',
     labelled(t('contacts.email'), 'emails', entry => mailTo(entry.address)),
     labelled(t('contacts.phone'), 'phones', entry => dial(entry.number ?? '')),

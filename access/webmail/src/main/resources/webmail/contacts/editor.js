@@ -25,7 +25,9 @@ const newKey = () => crypto.randomUUID().slice(0, 8);
  */
 function part(control, label, write) {
   const first = control.value;
-  return {element: field(label, control), apply: target => control.value !== first && write(target, control.value.trim())};
+  return {
+    element: field(label, control), apply: target => control.value !== first && write(target, control.value.trim()),
+  };
 }
 
 /** @param {string} [text] */
@@ -166,7 +168,8 @@ function listPart(card, map, {title, add, kinds = [], always}, partsOf) {
       const kept = [...rows].filter(([key, parts]) => {
         const entry = (edited[map] ??= {})[key] ??= {};
         parts.forEach(each => each.apply(entry));
-        return entry.address || entry.number || entry.uri || entry.components?.length || entry.full || entry.coordinates;
+        return entry.address || entry.number || entry.uri || entry.components?.length
+          || entry.full || entry.coordinates;
       });
       const entries = Object.fromEntries(kept.map(([key]) => [key, edited[map][key]]));
       edited[map] = kept.length || card[map] ? entries : undefined;
@@ -234,7 +237,6 @@ export async function addSender({name, email}) {
     ...whole && {name: {components, full: joinedName({components})}}, emails: {[newKey()]: {address: email}},
   });
   const show = () => location.assign(link({section: 'contacts', card: id}));
-  if (id) {
-    toast(known ? t('contacts.known') : t('contacts.added'), {action: h('button', {onclick: show}, t('contacts.show'))});
-  }
+  const action = h('button', {onclick: show}, t('contacts.show'));
+  if (id) toast(known ? t('contacts.known') : t('contacts.added'), {action});
 }

@@ -58,7 +58,7 @@ export async function editGroup(group) {
 
   async function offer() {
     const text = search.value.trim();
-    const found = await Promise.all(contactAccounts().filter(() => text).map(id => findCards(id, {filter: {text}, limit: 50})));
+    const found = await Promise.all(text ? contactAccounts().map(id => findCards(id, {filter: {text}, limit: 50})) : []);
     if (search.value.trim() !== text) return;
     const cards = found.flatMap(each => each.cards).filter((card, i, all) =>
       !uids[card.uid] && card.uid !== group.uid && all.findIndex(other => other.uid === card.uid) === i);

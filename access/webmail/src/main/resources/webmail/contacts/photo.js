@@ -45,7 +45,8 @@ export function photoField(card) {
     chosen = photo;
     remove.hidden = !photo;
     preview.replaceChildren(!photo ? portrait({...card, media: {}}) : h('img.contacts-photo', {
-      src: URL.createObjectURL(photo), alt: '', onload: (/** @type {any} */ event) => URL.revokeObjectURL(event.target.src),
+      src: URL.createObjectURL(photo), alt: '',
+      onload: (/** @type {any} */ event) => URL.revokeObjectURL(event.target.src),
     }));
   }
 

@@ -89,7 +89,7 @@ export function draw() {
   if (!listing.accountId) return;
   rows.style.height = `${total * ROW_REMS}rem`;
   const [first, last] = visible().map(at => Math.min(at, total - 1));
-  const focused = /** @type {HTMLElement} */ (document.activeElement)?.closest('.contacts-rows a')?.dataset.card;
+  const focused = document.activeElement?.closest('.contacts-rows a')?.getAttribute('data-card');
   const wanted = new Map();
   for (let at = Math.max(0, first); at <= last; at++) {
     if (!cards[at]) continue;

@@ -19,7 +19,7 @@ import {patchOf} from './patch.js';
  * @returns {Promise<string | undefined>}
  */
 export function editCard(title, card, fields, apply) {
-  const at = (books.find(book => card.id ? card.addressBookIds[book.id] : book.id === sectionKeys().book) ?? books[0]).id;
+  const {id: at} = books.find(({id}) => card.id ? card.addressBookIds[id] : id === sectionKeys().book) ?? books[0];
   const book = select({}, books.map(({id, name}) => [id, name]), at);
   return dialog(title, close => form(async () => {
     const edited = structuredClone(card);

@@ -28,14 +28,16 @@ const search = h('input', {
   type: 'search', maxlength: 200, placeholder: t('contacts.search'), 'aria-label': t('contacts.search'),
   oninput() {
     clearTimeout(timer);
-    timer = setTimeout(() => route().section === 'contacts' && goInSection({q: search.value}, {replace: true}), TYPING_MILLIS);
+    const go = () => route().section === 'contacts' && goInSection({q: search.value}, {replace: true});
+    timer = setTimeout(go, TYPING_MILLIS);
   },
   onkeydown: (/** @type {KeyboardEvent} */ event) => ['ArrowDown', 'Enter'].includes(event.key) && step(0),
 });
 const panes = h('div.contacts-panes',
   h('div.contacts-list',
     h('div.search', {role: 'search'}, h('div.search-line',
-      commandButton('drawer', 'menu', t('contacts.books'), {class: 'narrow'}), h('div.search-box', icon('search'), search))),
+      commandButton('drawer', 'menu', t('contacts.books'), {class: 'narrow'}),
+      h('div.search-box', icon('search'), search))),
     h('div.list-head', title, count, bookTools),
     scroller,
     h('button.primary.floating', {onclick: create}, icon('plus'), t('contacts.new'))),
@@ -99,7 +101,8 @@ async function drawAll() {
   const current = () => /** @type {import('./books.js').Book} */ (books.find(each => each.id === sectionKeys().book));
   fill(bookTools,
     chosen && iconButton('write', t('contacts.renameBook'), {onclick: () => nameBook(current())}),
-    chosen && !chosen.isDefault && iconButton('trash', t('contacts.deleteBook'), {onclick: () => deleteBook(current())}));
+    chosen && !chosen.isDefault
+      && iconButton('trash', t('contacts.deleteBook'), {onclick: () => deleteBook(current())}));
   if (document.activeElement !== search) search.value = q;
   const closed = !card && panes.dataset.card;
   panes.dataset.card = card;
@@ -139,6 +142,7 @@ function drawSide(chosen) {
     h('div.group', h('span', t('contacts.groups')),
       iconButton('plus', t('contacts.newGroup'), {onclick: async () => open(await editGroup({}))})),
     h('ul', entry(GROUPS, 'public', t('contacts.allGroups'))),
-    h('div.group', h('span', t('contacts.books')), iconButton('plus', t('contacts.newBook'), {onclick: () => nameBook()})),
+    h('div.group', h('span', t('contacts.books')),
+      iconButton('plus', t('contacts.newBook'), {onclick: () => nameBook()})),
     h('ul', books.map(book => entry(book.id, 'folder', book.name))));
 }

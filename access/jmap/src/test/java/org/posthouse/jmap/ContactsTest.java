@@ -156,7 +156,8 @@ class ContactsTest {
     void readsApplesCard() {
         JsonNode card = get(put("a.vcf", APPLE));
         assertThat(card.get("name")).isEqualTo(json("""
-                {components: [{kind: 'surname', value: 'Müller'}, {kind: 'given', value: 'Jörg'}, {kind: 'title', value: 'Dr.'}],
+                {components: [{kind: 'surname', value: 'Müller'}, {kind: 'given', value: 'Jörg'}, {kind: 'title',
+                  value: 'Dr.'}],
                  full: 'Dr. Jörg Müller'}"""));
         assertThat(entry(card, "emails", 0))
                 .isEqualTo(json("{address: 'jo@example.net', pref: 1, label: 'Club', vCardParams: {'x-mine': '1'}}"));
@@ -191,7 +192,8 @@ class ContactsTest {
 
         update(
                 id,
-                "{'anniversaries/%s/date/day': 16, 'addresses/%s': null, 'emails/%s/label': 'Choir', 'nicknames/%s': null}",
+                "{'anniversaries/%s/date/day': 16, 'addresses/%s': null, 'emails/%s/label': 'Choir',"
+                        + " 'nicknames/%s': null}",
                 key(card, "anniversaries", 0),
                 key(card, "addresses", 0),
                 email,
@@ -222,14 +224,18 @@ class ContactsTest {
     void givesBackWhatWasCreated() {
         String properties = """
                 uid: 'urn:uuid:1', kind: 'individual', language: 'de', keywords: {'a,b': true},
-                name: {isOrdered: true, components: [{kind: 'given', value: 'Ana', phonetic: 'ah-na'}, {kind: 'separator', value: '; '},
+                name: {isOrdered: true, components: [{kind: 'given', value: 'Ana', phonetic: 'ah-na'},
+                  {kind: 'separator', value: '; '},
                   {kind: 'surname', value: 'Paz'}, {kind: 'surname2', value: 'Ruiz'}]},
                 addresses: {h: {isOrdered: true, full: 'One\\nTwo "2"', countryCode: 'US', contexts: {private: true},
-                  components: [{kind: 'number', value: '5'}, {kind: 'name', value: 'Oak St'}, {kind: 'locality', value: 'Reston'}]}},
-                phones: {p: {number: 'tel:+1-555;ext=5', features: {fax: true}, pref: 2, label: 'Desk', 'example.com:x': [1]}},
+                  components: [{kind: 'number', value: '5'}, {kind: 'name', value: 'Oak St'}, {kind: 'locality',
+                    value: 'Reston'}]}},
+                phones: {p: {number: 'tel:+1-555;ext=5', features: {fax: true}, pref: 2, label: 'Desk',
+                  'example.com:x': [1]}},
                 onlineServices: {s: {service: 'Mastodon', user: '@ana'}, i: {uri: 'xmpp:a@b', vCardName: 'impp'}},
                 anniversaries: {b: {kind: 'birth', date: {month: 2, day: 29}, place: {full: 'Lima'}}},
-                notes: {n: {note: 'a\\nEND:VCARD\\n\\\\;'}}, speakToAs: {grammaticalGender: 'feminine', pronouns: {p: {pronouns: 'she'}}},
+                notes: {n: {note: 'a\\nEND:VCARD\\n\\\\;'}}, speakToAs: {grammaticalGender: 'feminine',
+                  pronouns: {p: {pronouns: 'she'}}},
                 relatedTo: {'urn:uuid:2': {relation: {friend: true}}}, localizations: {es: {'titles/t/name': 'Jefa'}},
                 titles: {t: {kind: 'role', name: 'Boss'}}, 'example.com:foo': {bar: 'ü'}""";
         JsonNode created = create(properties).at("/created/a");
@@ -297,7 +303,8 @@ class ContactsTest {
         int stored = 0;
         for (String path : paths) {
             for (JsonNode value : json(
-                    "[null, 7, true, '', 'a\\r\\nEND:VCARD', [], [null], [[]], {}, {a: null}, {a: {}}, {'\\n': true}]")) {
+                    "[null, 7, true, '', 'a\\r\\nEND:VCARD', [], [null], [[]], {}, {a: null}, {a: {}},"
+                            + " {'\\n': true}]")) {
                 try {
                     String text = CardEdit.apply(
                             old, StandardSet.patched(old.json(), Jmap.object().set(path, value)));
@@ -422,8 +429,10 @@ class ContactsTest {
         ObjectNode create = Jmap.object();
         for (int at = from; at < from + count; at++) {
             create.set("c" + at, json("""
-                    {addressBookIds: {'%s': true}, name: {components: [{kind: 'given', value: 'Given%d'}, {kind: 'surname', value: 'Sur%d'}]},
-                     emails: {e: {address: 'p%d@example.net'}}, phones: {p: {number: '+1 555 %d'}}}""", book, at * 7919L % 100_003, at, at, at));
+                    {addressBookIds: {'%s': true}, name: {components: [{kind: 'given', value: 'Given%d'},
+                      {kind: 'surname', value: 'Sur%d'}]},
+                     emails: {e: {address: 'p%d@example.net'}}, phones: {p: {number: '+1 555 %d'}}}""", book,
+                       at * 7919L % 100_003, at, at, at));
         }
         return "{create: " + create + "}";
     }
