@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -16,7 +15,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -59,7 +57,6 @@ public final class Journal {
 
     private final InstantSource clock;
     private final Map<String, Lock> turns = new ConcurrentHashMap<>();
-    private final Map<String, List<Runnable>> watchers = new ConcurrentHashMap<>();
     /// The store takes only so many sessions, and keeps each for an hour: those of finished calls are used again.
     private final Deque<NumberedActions.Lane> idle = new ConcurrentLinkedDeque<>();
 
@@ -98,13 +95,6 @@ public final class Journal {
         this.clock = clock;
     }
 
-    /// Calls back after a call has changed a user's memos, of which the store tells nobody.
-    MailStore.Watch watch(String user, Runnable changed) {
-        List<Runnable> own = watchers.computeIfAbsent(user, _ -> new CopyOnWriteArrayList<>());
-        own.add(changed);
-        return () -> own.remove(changed);
-    }
-
     /// Answers a call that changes nothing but memos.
     public ObjectNode once(Call call, MemoWork work) throws IOException {
         return once(call, "", String.class, () -> "", (_, steps) -> work.carryOut(steps.memos()));
@@ -139,14 +129,13 @@ public final class Journal {
         }
     }
 
-    /// Does work of the server's own on a user's records, between that user's calls, and tells the user's clients.
+    /// Does work of the server's own on a user's records, between that user's calls.
     public <T> T inTurn(String user, OwnWork<T> work) throws IOException {
         Lock turn = takeTurn(user);
         try {
             return work.carryOut();
         } finally {
             turn.unlock();
-            watchers.getOrDefault(user, List.of()).forEach(Runnable::run);
         }
     }
 
@@ -229,9 +218,6 @@ public final class Journal {
             } catch (StoreException e) {
                 // A refusal would say that nothing has changed.
                 throw begun ? new StoreException(Kind.UNKNOWN, e.getMessage(), e) : e;
-            }
-            if (!steps.memos().isEmpty()) {
-                watchers.getOrDefault(call.journalUser(), List.of()).forEach(Runnable::run);
             }
             return answer;
         }

@@ -59,7 +59,6 @@ public final class StateWatch implements MailStore.Watch {
             watches.add(caller.store().watches().user(caller.user(), own));
             watches.add(jmap.cluster().view(caller).watches().user(Mailbox.PUBLIC, changed));
             watches.add(caller.store().watches().records(caller.user(), own));
-            watches.add(jmap.journal().watch(caller.user(), own));
         } catch (StoreException e) {
             close();
             throw e;

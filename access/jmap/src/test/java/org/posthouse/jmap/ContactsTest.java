@@ -302,8 +302,8 @@ class ContactsTest {
         }));
         int stored = 0;
         for (String path : paths) {
-            for (JsonNode value : json(
-                    "[null, 7, true, '', 'a\\r\\nEND:VCARD', [], [null], [[]], {}, {a: null}, {a: {}},"
+            for (JsonNode value :
+                    json("[null, 7, true, '', 'a\\r\\nEND:VCARD', [], [null], [[]], {}, {a: null}, {a: {}},"
                             + " {'\\n': true}]")) {
                 try {
                     String text = CardEdit.apply(
@@ -431,8 +431,7 @@ class ContactsTest {
             create.set("c" + at, json("""
                     {addressBookIds: {'%s': true}, name: {components: [{kind: 'given', value: 'Given%d'},
                       {kind: 'surname', value: 'Sur%d'}]},
-                     emails: {e: {address: 'p%d@example.net'}}, phones: {p: {number: '+1 555 %d'}}}""", book,
-                       at * 7919L % 100_003, at, at, at));
+                     emails: {e: {address: 'p%d@example.net'}}, phones: {p: {number: '+1 555 %d'}}}""", book, at * 7919L % 100_003, at, at, at));
         }
         return "{create: " + create + "}";
     }
