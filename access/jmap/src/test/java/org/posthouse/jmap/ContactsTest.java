@@ -431,7 +431,8 @@ class ContactsTest {
             create.set("c" + at, json("""
                     {addressBookIds: {'%s': true}, name: {components: [{kind: 'given', value: 'Given%d'},
                       {kind: 'surname', value: 'Sur%d'}]},
-                     emails: {e: {address: 'p%d@example.net'}}, phones: {p: {number: '+1 555 %d'}}}""", book, at * 7919L % 100_003, at, at, at));
+                     emails: {e: {address: 'p%d@example.net'}},
+                     phones: {p: {number: '+1 555 %d'}}}""", book, at * 7919L % 100_003, at, at, at));
         }
         return "{create: " + create + "}";
     }
