@@ -35,7 +35,7 @@ public final class FreeBusy {
         calendar.list(range).forEach((name, summary) -> {
             if (summary.component().equals("VEVENT") && wanted.test(name)) {
                 calendar.item(name)
-                        .map(item -> CalendarItems.parse(item.text()))
+                        .map(item -> CalendarItems.parseForTimes(item.text()))
                         .ifPresent(event -> add(event, new EventTimes(event, budget.forItem(), zone)));
             }
         });
