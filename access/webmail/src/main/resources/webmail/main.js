@@ -33,6 +33,11 @@ async function follow() {
   app.dataset.shows = place.section ? 'section' : place.page ? 'settings' : place.thread ? 'reading' : 'list';
   app.classList.remove('drawer');
   if (place.section) {
+    // Or a reply would be marked as read behind the section.
+    if (view.open) {
+      view.open = null;
+      threadEvents.dispatchEvent(new Event('change'));
+    }
     drawFolders();
     return (await import('./rest.js')).showSection(place.section);
   }

@@ -5,9 +5,9 @@ import {quietly} from '../push.js';
 import {t} from '../words.js';
 import {loadCalendars} from './calendars.js';
 import {CALENDAR_TYPE, dav, escaped, refusedWith, report} from './dav.js';
-import {Item, all, attendeesOf, first, organizerOf, parts, says, value} from './item.js';
+import {Item, all, attendeesOf, first, organizerOf, parts, says, startOf, value} from './item.js';
 import {FixedRule, editAll, editOne, hasEarlier, removeOne, ruleOf, split} from './series.js';
-import {DAY, compact, instantOf} from './times.js';
+import {DAY, compact, instantOf, ownZone} from './times.js';
 
 /** @typedef {import('./calendars.js').Calendar} Calendar */
 /** @typedef {import('./item.js').Component} Component */
@@ -96,13 +96,15 @@ export async function fetchItem(href) {
   const {text, headers} = await dav('GET', href).catch(failure => {
     throw refusedWith(failure, 404) ? refuse('calendar.gone') : failure;
   });
-  return {item: new Item(text), etag: headers.get('ETag') ?? ''};
+  const item = new Item(text);
+  await defineZones(item, tzid => !item.zone(tzid));
+  return {item, etag: headers.get('ETag') ?? ''};
 }
 
-/** Other programs need a definition of each zone. The server does without one that it cannot give. @param {Item} item */
-async function defineZones(item) {
+/** @type {(item: Item, lacks: (tzid: string) => boolean) => Promise<void>} */
+async function defineZones(item, lacks) {
   const used = new Set(item.events.flatMap(event => [...all(event, 'dtstart'), ...all(event, 'dtend')])
-    .map(each => each[1].tzid).filter(tzid => tzid && !item.definition(tzid)));
+    .map(each => each[1].tzid).filter(tzid => tzid && lacks(tzid)));
   for (const tzid of used) {
     const answer = await dav('GET', `/dav/timezones/${tzid.split('/').map(encodeURIComponent).join('/')}`)
       .catch(failure => refusedWith(failure, 400, 404) ? undefined : Promise.reject(failure));
@@ -113,7 +115,8 @@ async function defineZones(item) {
 /** @type {(href: string, item: Item, etag?: string) => Promise<unknown>} */
 export async function store(href, item, etag) {
   if (!item.events.length) return dav('DELETE', href, undefined, {'If-Match': etag ?? '*'});
-  await defineZones(item);
+  // Other programs need a definition of each zone.
+  await defineZones(item, tzid => !item.definition(tzid));
   return dav('PUT', href, item.text(), {...CALENDAR_TYPE, ...etag ? {'If-Match': etag} : {'If-None-Match': '*'}});
 }
 
@@ -157,6 +160,13 @@ async function requireUnmoved({calendar, href, etag, id, start, end}, current) {
 }
 
 /**
+ * The server may know a zone by name that neither the item nor the browser defines. Its dates cannot be computed here.
+ * @type {(item: Item, chosen: Occurrence) => boolean}
+ */
+const isZoneUnknown = (item, chosen) => chosen.start.endsWith('Z')
+  && item.events.map(event => startOf(event)[1].tzid).some(tzid => tzid && !item.zone(tzid));
+
+/**
  * The new series is stored first, so that an interruption loses nothing. A room, though, must be freed first.
  * @type {(chosen: Occurrence, item: Item, etag: string, rest: Item, whole: Item) => Promise<void>}
  */
@@ -179,6 +189,10 @@ async function storeHalves({calendar, href}, item, etag, rest, whole) {
  */
 export const saveEdit = (chosen, scope, edit, mayLose) => thenReload(withItem(chosen.href, async (item, etag) => {
   await requireUnmoved(chosen, etag);
+  if (isZoneUnknown(item, chosen)) {
+    if (chosen.id && (scope !== 'all' || edit.times || edit.rule !== undefined)) throw refuse('calendar.unknownZone');
+    edit.times &&= {zone: ownZone(), ...edit.times};
+  }
   if (scope === 'following' && hasEarlier(item, chosen)) {
     const whole = new Item(item.text());
     const rest = split(item, chosen);
@@ -197,6 +211,7 @@ export const saveEdit = (chosen, scope, edit, mayLose) => thenReload(withItem(ch
 /** @type {(chosen: Occurrence, scope: Scope) => Promise<unknown>} */
 export const removeEvent = (chosen, scope) => thenReload(withItem(chosen.href, async (item, etag) => {
   await requireUnmoved(chosen, etag);
+  if (scope !== 'all' && isZoneUnknown(item, chosen)) throw refuse('calendar.unknownZone');
   if (scope === 'this' && chosen.id) removeOne(item, chosen);
   else if (scope === 'following' && hasEarlier(item, chosen)) split(item, chosen);
   else item.root[2] = [];

@@ -100,6 +100,7 @@ const looks = () => ({
       dayMaxEvents: 4,
       dayHeaderContent: ({date, isNarrow}) =>
         date.toLocaleDateString(locale, {weekday: isNarrow ? 'narrow' : 'short', day: 'numeric'}),
+      columnEventTitleClass: ({isShort, isNarrow}) => isShort || isNarrow ? '' : 'calendar-wrapped',
       columnEventTimeClass: ({isNarrow}) => isNarrow ? 'unseen' : '',
     },
     timeGridWeek: {titleFormat: {year: 'numeric', month: 'short', day: 'numeric'}},

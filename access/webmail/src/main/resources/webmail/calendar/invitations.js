@@ -13,6 +13,7 @@ import {DAY, instantOf, overlap} from './times.js';
 /** @typedef {import('./times.js').Period} Period */
 
 const SERIES_DAYS = 60;
+const NO_REPLY = {'Schedule-Reply': 'F'};
 
 /** @param {Component} event */
 const sequenceOf = event => Number(value(event, 'sequence')) || 0;
@@ -34,16 +35,23 @@ function storable(text) {
   return item;
 }
 
-/** Takes over what is newer in the message, and keeps the reader's alarms. @type {(stored: Item, sent: Item) => void} */
+/**
+ * Takes over what is newer in the message, and keeps the reader's alarms. Returns whether anything was.
+ * @type {(stored: Item, sent: Item) => boolean}
+ */
 function merge(stored, sent) {
   stored.root[2].unshift(...parts(sent.root, 'vtimezone').filter(zone => !stored.definition(value(zone, 'tzid'))));
-  for (const event of sent.events) {
+  const newer = sent.events.filter(event => {
     const old = counterpart(stored, sent, event);
-    if (old && sequenceOf(old) >= sequenceOf(event)) continue;
+    return !old || sequenceOf(old) < sequenceOf(event);
+  });
+  for (const event of newer) {
+    const old = counterpart(stored, sent, event);
     dropParts(stored.root, part => part === old);
     const alarms = parts(old ?? stored.events[0] ?? event, 'valarm');
     stored.root[2].push(structuredClone(/** @type {Component} */ (['vevent', event[1], alarms])));
   }
+  return newer.length > 0;
 }
 
 /**
@@ -88,7 +96,7 @@ export async function lookUp(text, period) {
     const addresses = [...account.addresses, address.toLowerCase()];
     /** @param {Item} item */
     const answered = item => {
-      for (const each of sent.main ? item.events : sent.events.flatMap(one => counterpart(item, sent, one) ? [counterpart(item, sent, one) ?? one] : [])) {
+      for (const each of item.events.filter(one => sent.main || counterpart(sent, item, one))) {
         // Somebody who was invited through a list is not named.
         if (!attendeesOf(each).some(person => addresses.includes(person.email))) {
           each[1].push(['attendee', {}, 'cal-address', `mailto:${address}`]);
@@ -99,9 +107,15 @@ export async function lookUp(text, period) {
     };
     const now = await find();
     if (isForeign) return false;
-    await thenReload(!now ? store(newHref(own[0]), answered(storable(text))) : withItem(now.href, (item, etag) => {
-      merge(item, sent);
-      return store(now.href, answered(item), etag);
+    await thenReload(!now ? store(newHref(own[0]), answered(storable(text))) : withItem(now.href, async (item, etag) => {
+      const before = new Item(item.text());
+      if (!merge(item, sent)) return store(now.href, answered(item), etag);
+      // The server lets no attendee raise SEQUENCE, and the organizer would ignore an answer to the old one.
+      await dav('DELETE', now.href, undefined, {...NO_REPLY, 'If-Match': etag});
+      return store(now.href, answered(item)).catch(async failure => {
+        await store(now.href, before);
+        throw failure;
+      });
     }));
     const byClient = /client|none/i.test(first((now?.item ?? sent).events[0], 'organizer')?.[1]['schedule-agent']);
     return account.schedules && !byClient && account.addresses.includes(address.toLowerCase());
@@ -120,7 +134,7 @@ export async function lookUp(text, period) {
   /** After a cancellation, which needs no answer. */
   async function remove() {
     if (!filed) throw new Refusal({type: 'notFound'});
-    await thenReload(dav('DELETE', filed.href, undefined, {'Schedule-Reply': 'F'}));
+    await thenReload(dav('DELETE', filed.href, undefined, NO_REPLY));
   }
 
   const isOwn = all(event, 'organizer').some(each => account.addresses.includes(addressOf(each)));

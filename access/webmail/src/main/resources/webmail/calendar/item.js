@@ -163,7 +163,8 @@ export const addressOf = ([, {email}, , uri]) =>
  */
 export function personOf(property) {
   const {cn, partstat = 'needs-action', cutype, 'schedule-status': delivery} = property[1];
-  return {name: cn ?? null, email: addressOf(property), status: partstat.toLowerCase(),
+  return {name: cn && cn.toLowerCase() !== addressOf(property) ? cn : null,
+    email: addressOf(property), status: partstat.toLowerCase(),
     isRoom: /^(room|resource)$/i.test(cutype), delivery};
 }
 

@@ -5,7 +5,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +34,7 @@ class CalendarBrowserTest {
 
     @BeforeEach
     void closeDialogs() {
-        ann.page.evaluate("document.querySelectorAll('dialog').forEach(each => each.close())");
+        ann.closeDialogs();
     }
 
     private static String only(String text) throws IOException {
@@ -65,7 +64,7 @@ class CalendarBrowserTest {
         ann.field("Only this event").check();
         ann.tab.inspect("calendar-scope");
         ann.finish("Change");
-        ann.page.waitForCondition(() -> has("RECURRENCE-ID;TZID=Europe/Berlin:20370324T090000"));
+        ann.page.waitForCondition(() -> ann.has("RECURRENCE-ID;TZID=Europe/Berlin:20370324T090000"));
         Assertions.assertThat(only("Stand-up")).contains("DTSTART;TZID=Europe/Berlin:20370324T110000");
 
         ann.events("Stand-up").nth(4).click();
@@ -89,14 +88,6 @@ class CalendarBrowserTest {
         assertThat(ann.events("Stand-up")).hasCount(0);
     }
 
-    private static boolean has(String text) {
-        try {
-            return !ann.stored(text).isEmpty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Test
     void anEditKeepsWhatOthersHaveWritten() throws IOException {
         String times = "DTSTART;TZID=America/New_York:20370106T040000|DTEND;TZID=America/New_York:20370106T050000";
@@ -115,7 +106,7 @@ class CalendarBrowserTest {
                 .contains((times + odd + "|DESCRIPTION:From the phone|LOCATION:Hall|CLASS:PRIVATE").split("\\|"));
 
         ann.drag(ann.events("<img"), 1, 1);
-        ann.page.waitForCondition(() -> has("DTEND;TZID=America/New_York:20370106T060000"));
+        ann.page.waitForCondition(() -> ann.has("DTEND;TZID=America/New_York:20370106T060000"));
 
         ann.events("<img").click();
         ann.click("Edit");
@@ -174,6 +165,9 @@ class CalendarBrowserTest {
         ann.page.getByTitle(Pattern.compile("more events")).click();
         ann.events("Talk 7").waitFor();
         ann.page.keyboard().press("Escape");
+        ann.page.locator("[role=cell][data-date='2037-06-17']").click();
+        assertThat(ann.field("Start date")).hasValue("2037-06-17");
+        ann.finish("Cancel");
         ann.page.keyboard().press("j");
         assertThat(ann.page.locator(".calendar-head h1")).hasText("July 2037");
     }

@@ -5,7 +5,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.DavTexts;
 
@@ -19,18 +21,10 @@ final class CalendarTab implements AutoCloseable {
 
     CalendarTab(String user, String locale) throws IOException {
         this.user = user;
-        path = pathOf(user);
-        dav = client(user);
+        path = "/dav/calendars/" + user + "/default/";
+        dav = new DavClient(MailTab.FIXTURE.uri(""), user, FixtureCluster.PASSWORD);
         tab = MailTab.open(user, locale, "Europe/Berlin");
         page = tab.page;
-    }
-
-    static String pathOf(String user) {
-        return "/dav/calendars/" + user + "/default/";
-    }
-
-    static DavClient client(String user) {
-        return new DavClient(MailTab.FIXTURE.uri(""), user, FixtureCluster.PASSWORD);
     }
 
     /// @param lines separated by `|`
@@ -42,15 +36,23 @@ final class CalendarTab implements AutoCloseable {
     }
 
     /// The items that have this text, unfolded.
-    static List<String> stored(DavClient dav, String path, String text) throws IOException {
+    List<String> stored(String text) throws IOException {
         return dav.send("REPORT", path, DavTexts.query("<c:calendar-data/>", "")).texts("calendar-data").stream()
                 .map(item -> item.replaceAll("\r?\n ", ""))
                 .filter(item -> item.contains(text))
                 .toList();
     }
 
-    List<String> stored(String text) throws IOException {
-        return stored(dav, path, text);
+    boolean has(String pattern) {
+        try {
+            return stored("").stream().anyMatch(Pattern.compile(pattern).asPredicate());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void closeDialogs() {
+        page.evaluate("document.querySelectorAll('dialog').forEach(each => each.close())");
     }
 
     void show(String view, String date) {
@@ -73,6 +75,7 @@ final class CalendarTab implements AutoCloseable {
                 .or(page.getByRole(
                         AriaRole.COMBOBOX,
                         new Page.GetByRoleOptions().setName(label).setExact(true)))
+                .and(page.locator("input, select"))
                 .last();
     }
 

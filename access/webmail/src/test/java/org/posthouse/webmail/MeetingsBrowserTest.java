@@ -1,0 +1,225 @@
+package org.posthouse.webmail;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.posthouse.webmail.MailTab.FIXTURE;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.scheduling.BookingPolicy;
+import org.posthouse.testkit.DavTexts;
+
+/// The calendars of two colleagues. The tests share their tabs, and each has its own week.
+class MeetingsBrowserTest {
+    private static CalendarTab ann;
+    private static CalendarTab bob;
+
+    @BeforeAll
+    static void open() throws IOException {
+        ann = new CalendarTab(FIXTURE.user(), "en-GB");
+        bob = new CalendarTab(FIXTURE.user(), "en-GB");
+        String room = "lisbon@" + FixtureCluster.DOMAIN;
+        FIXTURE.cluster.run(new AddressingCommand.AddTeamMailbox(
+                room, Optional.empty(), 0, "Lisbon", List.of(FIXTURE.user()), SendRight.AS));
+        var policy = new BookingPolicy(false, 365);
+        FIXTURE.cluster.run(UpdateRegistry.of(
+                "", BookingPolicy.TABLE.put(FIXTURE.cluster.user(room).storedAs(), policy)));
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        if (bob != null) {
+            ann.close();
+            bob.close();
+        }
+    }
+
+    @BeforeEach
+    void closeDialogs() {
+        ann.closeDialogs();
+        bob.closeDialogs();
+    }
+
+    @Test
+    void aTimeIsFoundAndTheGuestAnswers() throws IOException {
+        bob.put("busy", "SUMMARY:Busy|DTSTART:20370105T070000Z|DTEND:20370105T100000Z");
+        ann.show("week", "2037-01-05");
+        ann.click("New event");
+        ann.field("Title").fill("Kick-off");
+        ann.field("Start date").fill("2037-01-05");
+        ann.field("Start time").fill("09:00");
+        ann.field("Repeat").selectOption("DAILY");
+        ann.field("Guests").fill(bob.user + ",");
+        ann.tab.inspect("meeting-editor");
+        ann.click("Find a time");
+        assertThat(ann.tab.withText(".calendar-board li", bob.user)).containsText("Busy");
+        ann.tab.inspect("meeting-find-time");
+        ann.page.locator(".calendar-slots button").first().click();
+        ann.click("Use this time");
+        assertThat(ann.field("Start time")).hasValue("11:00");
+        ann.finish("Save");
+        Assertions.assertThat(ann.stored("Kick-off").getFirst()).contains("BEGIN:VTIMEZONE");
+
+        bob.show("week", "2037-01-05");
+        bob.events("Kick-off").first().click();
+        bob.click("Accept");
+        bob.field("All events").check();
+        bob.finish("Answer");
+        assertThat(bob.page.locator(".calendar-open")).hasCount(0);
+        bob.events("Kick-off").nth(1).click();
+        bob.tab.inspect("meeting-guest");
+        bob.click("Decline");
+        bob.finish("Answer");
+        assertThat(bob.page.locator(".calendar-off")).hasCount(1);
+
+        ann.page.waitForCondition(() -> ann.has("PARTSTAT=DECLINED"));
+        ann.page.reload();
+        ann.events("Kick-off").nth(1).click();
+        assertThat(ann.tab.withText(".calendar-people li", bob.user)).containsText("Declined");
+        ann.click("Delete");
+        ann.field("All events").check();
+        ann.finish("Delete");
+    }
+
+    @Test
+    void aRoomStaysBookedWhenItsSeriesIsSplit() throws IOException {
+        String day = LocalDate.now(ZoneOffset.UTC).plusDays(30).toString();
+        ann.show("agenda", day);
+        ann.click("New event");
+        ann.field("Title").fill("Workshop");
+        ann.field("Repeat").selectOption("DAILY");
+        ann.field("Series ends").selectOption("count");
+        ann.field("Rooms and equipment").selectOption("Lisbon");
+        assertThat(ann.field("Location")).hasValue("Lisbon");
+        ann.finish("Save");
+        ann.page.waitForCondition(() -> booked("Workshop"));
+        ann.lookForChanges();
+        ann.events("Workshop").nth(3).click();
+        ann.click("Edit");
+        ann.field("Title").fill("Seminar");
+        ann.click("Save");
+        ann.field("This and following events").check();
+        ann.finish("Save");
+        assertThat(ann.events("Seminar")).hasCount(7);
+        ann.page.waitForCondition(() -> booked("Seminar"));
+    }
+
+    private static boolean booked(String title) {
+        return ann.has("(?s)(?=.*" + title + ").*PARTSTAT=ACCEPTED[^\\n]*mailto:lisbon");
+    }
+
+    @Test
+    void theCardShowsConflictsAndFilesTheAnswer() throws IOException {
+        bob.put("clash", "SUMMARY:Dentist|DTSTART:20360202T093000Z|DURATION:PT1H");
+        bob.put("before", "SUMMARY:Breakfast|DTSTART:20360202T080000Z|DURATION:PT1H");
+        receive("First", "REQUEST", "SEQUENCE:0|DTSTART:20360202T090000Z");
+        receive("Second", "REQUEST", "SEQUENCE:1|DTSTART:20360203T090000Z");
+        receive("Third", "CANCEL", "SEQUENCE:2|DTSTART:20360203T090000Z");
+        bob.page.navigate("/mail/");
+        bob.tab.openConversation("First");
+        assertThat(bob.page.locator(".event-calendar"))
+                .containsText(Pattern.compile("Conflicts with 1 event.*Dentist"));
+        bob.tab.inspect("meeting-card");
+        answer("Maybe");
+        Assertions.assertThat(bob.stored("Outside").getFirst())
+                .contains("PARTSTAT=TENTATIVE")
+                .doesNotContain("METHOD", "VALARM");
+        bob.tab.openConversation("Second");
+        assertThat(bob.page.locator(".event-calendar")).containsText("Nothing else");
+        answer("Accept");
+        Assertions.assertThat(bob.stored("Outside"))
+                .singleElement()
+                .asString()
+                .contains("PARTSTAT=ACCEPTED", "20360203T09");
+        bob.tab.openConversation("First");
+        assertThat(bob.page.locator(".event-calendar")).containsText("changed or cancelled since");
+        assertThat(bob.page.locator(".event-answers")).isHidden();
+        bob.tab.openConversation("Third");
+        bob.click("Remove from my calendar");
+        bob.page.waitForCondition(() -> !bob.has("Outside"));
+    }
+
+    private static void answer(String button) {
+        bob.click(button);
+        assertThat(bob.tab.button(button)).hasAttribute("aria-pressed", "true");
+    }
+
+    /// As a message that the server has not filed.
+    private static void receive(String subject, String method, String lines) {
+        FIXTURE.add(
+                bob.user,
+                "From: %s\r\nSubject: %s\r\nContent-Type: text/calendar; method=%s\r\n\r\n"
+                                .formatted(ann.user, subject, method)
+                        + DavTexts.calendar(
+                                "METHOD:" + method + "|BEGIN:VEVENT|UID:outside|DTSTAMP:20260101T000000Z|" + lines
+                                        + "|SUMMARY:Outside|DURATION:PT1H|ORGANIZER:mailto:" + ann.user
+                                        + "|ATTENDEE:mailto:" + bob.user
+                                        + "|BEGIN:VALARM|ACTION:DISPLAY|TRIGGER:-PT1M|END:VALARM|END:VEVENT"));
+    }
+
+    @Test
+    void aSharedCalendarHidesPrivateEventsAndADelegateEdits() throws IOException {
+        ann.put("open", "SUMMARY:Site visit|DTSTART:20350305T090000Z|DURATION:PT1H");
+        ann.put("secret", "SUMMARY:Doctor|CLASS:PRIVATE|DTSTART:20350306T090000Z|DURATION:PT1H");
+        ann.show("week", "2035-03-05");
+        ann.click("Settings of Calendar");
+        ann.click("Share");
+        grant("read");
+        ann.click("Create a link");
+        String link = ann.field("Secret link").inputValue();
+        Assertions.assertThat(fetch(link)).contains("Site visit").doesNotContain("Doctor");
+        ann.tab.inspect("meeting-sharing");
+        ann.click("Withdraw the link");
+        ann.click("Withdraw the link");
+        ann.tab.button("Create a link").waitFor();
+        Assertions.assertThat(fetch(link)).doesNotContain("Site visit");
+
+        bob.show("week", "2035-03-05");
+        assertThat(bob.events("Private")).hasCount(1);
+        bob.events("Site visit").click();
+        assertThat(bob.page.locator("dialog .buttons")).hasCount(0);
+        bob.tab.inspect("meeting-shared");
+        bob.closeDialogs();
+        takeBack();
+
+        ann.click("Delegates");
+        grant("write");
+        bob.lookForChanges();
+        bob.events("Site visit").click();
+        bob.click("Edit");
+        bob.field("Location").fill("Pier 4");
+        bob.finish("Save");
+        Assertions.assertThat(ann.stored("Pier 4")).hasSize(1);
+        takeBack();
+    }
+
+    private static void grant(String level) {
+        ann.page.locator("[name=address]").fill(bob.user);
+        ann.page.locator("[name=level]").selectOption(level);
+        ann.click("Add");
+        assertThat(ann.page.locator(".shares select")).hasValue(level);
+    }
+
+    private static void takeBack() {
+        ann.page.locator(".shares .icon").click();
+        assertThat(ann.page.locator(".shares li")).hasCount(0);
+        ann.closeDialogs();
+        bob.lookForChanges();
+        assertThat(bob.events("Site visit")).hasCount(0);
+    }
+
+    private static String fetch(String url) {
+        return (String) ann.page.evaluate("async url => (await fetch(url, {credentials: 'omit'})).text()", url);
+    }
+}
