@@ -59,6 +59,9 @@ public final class WebmailCampaign extends Campaign {
     @Option(names = "--reading", description = "Only accept an invitation, open wrapped mail, print, and show HTML.")
     private boolean onlyReading;
 
+    @Option(names = "--calendar", description = "Only use the calendar, and time it with 10,000 events.")
+    private boolean onlyCalendar;
+
     @Option(names = "--pictures", paramLabel = "FOLDER", description = "Save screenshots: desk and phone, both themes.")
     private Optional<Path> pictures = Optional.empty();
 
@@ -156,6 +159,8 @@ public final class WebmailCampaign extends Campaign {
             longLists(sorting);
         } else if (onlySharing) {
             share(sharing);
+        } else if (onlyCalendar) {
+            calendar(new WebmailCalendar(tab, errands));
         } else if (onlyWriting) {
             basics(errands);
             write(errands);
@@ -180,6 +185,7 @@ public final class WebmailCampaign extends Campaign {
             rules(rules);
             share(sharing);
             longLists(sorting);
+            calendar(new WebmailCalendar(tab, errands));
             tab.attempt("second-factor", this::secondFactor);
         }
         report().expect(
@@ -216,6 +222,15 @@ public final class WebmailCampaign extends Campaign {
         tab.attempt("wrapped", reading::openWrapped);
         tab.attempt("print", reading::printAndPreview);
         revive();
+    }
+
+    private void calendar(WebmailCalendar calendar) throws IOException {
+        tab.attempt("meeting", () -> calendar.planMeeting(this::killOwner));
+        revive();
+        tab.attempt("calendar-views", calendar::views);
+        tab.attempt("calendar-sharing", calendar::share);
+        tab.attempt("full-calendar", calendar::timeFullCalendar);
+        tab.browser().open("/mail/");
     }
 
     private void share(WebmailSharing sharing) throws IOException {

@@ -24,6 +24,7 @@ record WebmailMainPath(WebmailTab tab, WebmailErrands errands, String user, Stri
         read();
         reply();
         file();
+        new WebmailCalendar(tab, errands).addAndDrag();
         browser.open("/");
         tab.await(".reading .blank");
         tab.click("Sign out");
