@@ -41,6 +41,7 @@ class ReadingBrowserTest {
         add(invitation);
         add(invitation
                 .replace("Quarterly review", "Weekly plan")
+                .replace("UID:1@", "UID:2@")
                 .replace("<invitation", "<2")
                 .replace(
                         "LOCATION",
@@ -48,6 +49,7 @@ class ReadingBrowserTest {
                                 + "ATTENDEE;PARTSTAT=3DDECLINED:mailto:mia@partner.example\nLOCATION"));
         add(invitation
                 .replace("Quarterly review", "Party")
+                .replace("UID:1@", "UID:3@")
                 .replace("<invitation", "<3")
                 .replace("REQUEST", "CANCEL"));
         add(SampleMessages.read("cid-mixed", ANN)
