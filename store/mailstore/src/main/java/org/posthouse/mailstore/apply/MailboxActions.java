@@ -44,6 +44,12 @@ final class MailboxActions {
         ensureUser(work, action.user());
         if (!known) {
             action.uses().forEach((name, use) -> make(work, action.user(), MailboxNameRules.forNew(work, name), use));
+            if (work.meta.level
+                    >= Meta.LEVEL_OF_SUBSCRIPTIONS) { // or Thunderbird hides them, and fails to create its own
+                action.uses()
+                        .keySet()
+                        .forEach(name -> subscribe(work, new Action.Subscribe(action.user(), name, true)));
+            }
         }
         MailboxRow inbox = existing(work, action.user(), MailboxNameRules.INBOX);
         return new Created(inbox.id, inbox.uidValidity);
