@@ -150,8 +150,9 @@ class RoomsTest extends OfficeFixture {
         put("ann", "no", AT_TEN + "|" + ANN_INVITES + "bob@o");
         answer("bob", "no", "DECLINED");
         put("bob", "secret2", AT_TWO + "|CLASS:PRIVATE");
-        String question = DavTexts.calendar(
-                "METHOD:REQUEST|BEGIN:VFREEBUSY|UID:q|DTSTART:20270104T000000Z|DTEND:20270105T000000Z|ORGANIZER:mailto:ann@o"
+        String question =
+                DavTexts.calendar("METHOD:REQUEST|BEGIN:VFREEBUSY|UID:q|DTSTART:20270104T000000Z|DTEND:20270105T000000Z"
+                        + "|ORGANIZER:mailto:ann@o"
                         + "|ATTENDEE:mailto:bob@o|ATTENDEE:mailto:room@o|ATTENDEE:mailto:tenant@x" + domain
                         + "|END:VFREEBUSY");
         DavAnswer answer = expect(200, "ann", "POST", "_outbox/", question);

@@ -115,7 +115,8 @@ class SharedCalendarsTest extends OfficeFixture {
                 .doesNotContain("dentist", "SUMMARY");
         String search = DavTexts.query(
                 "<getetag/>",
-                "<c:comp-filter name='VEVENT'><c:prop-filter name='DESCRIPTION'><c:text-match>dent</c:text-match></c:prop-filter></c:comp-filter>");
+                "<c:comp-filter name='VEVENT'><c:prop-filter name='DESCRIPTION'>"
+                        + "<c:text-match>dent</c:text-match></c:prop-filter></c:comp-filter>");
         assertThat(expect(207, "ann", "REPORT", "default/", search).texts("response"))
                 .hasSize(1);
         assertThat(expect(207, "bob", "REPORT", anns("default"), search).texts("response"))
@@ -174,7 +175,8 @@ class SharedCalendarsTest extends OfficeFixture {
                 group,
                 DavTexts.xml(
                         "propertyupdate",
-                        "<set><prop><group-member-set><href>/dav/principals/bob@o/</href></group-member-set></prop></set>"));
+                        "<set><prop><group-member-set><href>/dav/principals/bob@o/</href>"
+                                + "</group-member-set></prop></set>"));
         assertThat(expect(207, "ann", "PROPFIND", group, DavTexts.propfind("<group-member-set/>"))
                         .texts("group-member-set"))
                 .containsExactly(own("/dav/principals/bob@o/"));

@@ -9,5 +9,5 @@ import org.posthouse.directory.RegistryTable;
 public record BookingPolicy(boolean equipment, int bookingDays) {
     /// By the mailbox's stored name.
     public static final RegistryTable<BookingPolicy> TABLE =
-            new RegistryTable<>(UserRecords.PREFIX + "rooms", BookingPolicy.class);
+            new RegistryTable<>(UserRecords.ROOMS, BookingPolicy.class);
 }

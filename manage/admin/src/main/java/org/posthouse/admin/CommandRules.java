@@ -152,9 +152,9 @@ public record CommandRules(Caller caller, ClusterImage image) {
                     ? Needs.CLUSTER
                     : new Needs(Permission.MANAGE_PEOPLE, List.of(), List.of("@" + scope), false);
         }
-        boolean credential =
-                List.of(UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS).contains(write.table());
-        return credential
+        boolean ofAccount = List.of(UserRecords.SECOND_FACTORS, UserRecords.APP_PASSWORDS, UserRecords.ROOMS)
+                .contains(write.table());
+        return ofAccount
                 ? RegistryTable.owner(image, write.key())
                         .map(user -> Needs.people(user.address()))
                         .orElse(Needs.CLUSTER)

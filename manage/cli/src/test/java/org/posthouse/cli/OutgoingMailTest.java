@@ -14,6 +14,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Year;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,8 @@ import org.posthouse.services.flow.OutgoingWay;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.text.Reports;
+import org.posthouse.testkit.DavClient;
+import org.posthouse.testkit.DavTexts;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.SmtpClient;
@@ -125,6 +129,7 @@ class OutgoingMailTest {
             Wait.until("an empty queue", () -> posthouse("queue", "list", "--dir", dir.toString())
                     .equals("Nothing waits.\n"));
             jmapTakesTheSameWay(cluster.sample().httpsPort("f1"), relay);
+            anInvitationIsSignedToo(dir.toString(), cluster.sample().httpsPort("f1"), relay);
             aBlindCopyWaitsForRoom(dir.toString(), cluster.sample());
             listsAndForwards(dir.toString(), cluster.sample().ports("f1").smtp(), relay);
         }
@@ -160,6 +165,27 @@ class OutgoingMailTest {
         assertThat(signatures(text))
                 .hasSize(2)
                 .isEqualTo(signatures(relay.received.getFirst().text()));
+    }
+
+    private void anInvitationIsSignedToo(String dir, int port, ScriptedServer relay) throws IOException {
+        posthouse("room", "add", "lisbon", "--manager", "bert", "--dir", dir);
+        posthouse("room", "set", "lisbon", "--booking-days", "3650", "--dir", dir);
+        assertThat(posthouse("room", "list", "--dir", dir))
+                .containsPattern("lisbon@example.org +room +3650 +bert@example.org");
+        String path = "/dav/calendars/" + USER + "/default/a";
+        String lines = "DTSTART;VALUE=DATE:" + (Year.now(ZoneOffset.UTC).getValue() + 5) + "0104|ORGANIZER:mailto:"
+                + USER + "|ATTENDEE:mailto:lisbon@example.org|ATTENDEE:mailto:" + EVE;
+        try (DavClient dav = new DavClient(URI.create("https://127.0.0.1:" + port), USER, "secret")) {
+            dav.send("PUT", path, DavTexts.event("a", lines)).require(201);
+            Wait.until(
+                    "the room's answer",
+                    () -> dav.send("GET", path, "").body().replace("\r\n ", "").contains("PARTSTAT=ACCEPTED"));
+        }
+        Wait.until("the invitation", () -> relay.received.size() == 4);
+        assertThat(relay.received.getLast().text())
+                .startsWith("DKIM-Signature: ")
+                .contains("METHOD:REQUEST");
+        assertThat(posthouse("room", "remove", "lisbon", "--dir", dir)).contains("lisbon");
     }
 
     /// The algorithm, domain, selector and body hash of each.

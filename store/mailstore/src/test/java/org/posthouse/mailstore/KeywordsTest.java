@@ -114,7 +114,8 @@ class KeywordsTest {
             assertThat(with.store.mailboxes(StoreFixture.USER))
                     .extracting(mailbox -> mailbox.name() + mailbox.specialUse())
                     .containsExactly("INBOX", "Drafts\\Drafts", "Junk\\Junk", "Sent\\Sent", "Trash\\Trash");
-assertThat(with.store.users().subscriptions(StoreFixture.USER)).containsExactly("Drafts", "Junk", "Sent", "Trash");
+            assertThat(with.store.users().subscriptions(StoreFixture.USER))
+                    .containsExactly("Drafts", "Junk", "Sent", "Trash");
             with.run(new Action.Delete(StoreFixture.USER, "Sent"));
             with.deliver("two");
             assertThat(with.store.mailboxes(StoreFixture.USER)).hasSize(4);

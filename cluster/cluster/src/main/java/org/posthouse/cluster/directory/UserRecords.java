@@ -19,6 +19,9 @@ public final class UserRecords {
     /// A new password revokes them: whoever stole the old one may have made some.
     public static final String APP_PASSWORDS = PREFIX + "app-passwords";
 
+    /// The booking policies of the team mailboxes that are rooms.
+    public static final String ROOMS = PREFIX + "rooms";
+
     private UserRecords() {}
 
     /// The key of one of several entries of an owner.

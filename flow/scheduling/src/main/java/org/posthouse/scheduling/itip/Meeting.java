@@ -2,7 +2,6 @@ package org.posthouse.scheduling.itip;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -197,15 +196,11 @@ public final class Meeting {
 
     /// Equal for components that begin and last alike, and repeat by the same pattern, however long.
     String schedule(VComponent part) {
-        Optional<Moment> start =
-                part.first("DTSTART").or(() -> part.first("RECURRENCE-ID")).map(times::moment);
-        Optional<Instant> end = part.first("DTEND")
-                .map(last -> times.moment(last).instant())
-                .or(() -> part.value("DURATION")
-                        .flatMap(length -> start.map(begin -> begin.instant()
-                                .atOffset(ZoneOffset.UTC)
-                                .plus(EventTimes.amount(length))
-                                .toInstant())));
+        VComponent once = Parts.copy(part);
+        Parts.remove(once, RULES::contains);
+        List<TimeRange> first = new ArrayList<>();
+        boolean _ = new Occurrences(calendar(List.of(once)), times)
+                .forEach(TimeRange.ALWAYS, _ -> true, each -> first.add(each.range()));
         SortedMap<String, String> pattern = rule(part);
         pattern.keySet().removeAll(Set.of("UNTIL", "COUNT", "WKST"));
         pattern.remove("INTERVAL", "1");
@@ -213,8 +208,7 @@ public final class Meeting {
                 .flatMap(dates -> dates.split().stream())
                 .map(date ->
                         times.moment(date.withValue(date.value().split("/")[0])).instant());
-        return start.map(Moment::instant) + " " + end + " " + pattern
-                + listed.sorted().toList();
+        return first + " " + pattern + listed.sorted().toList();
     }
 
     static SortedMap<String, String> rule(VComponent part) {
@@ -225,14 +219,21 @@ public final class Meeting {
     boolean reschedules(VComponent part, Meeting old, VComponent before) {
         Map<String, String> now = rule(part);
         Map<String, String> was = rule(before);
-        boolean longer = (was.containsKey("UNTIL")
-                        && (!now.containsKey("UNTIL")
-                                || EventTimes.date(now.get("UNTIL")).isAfter(EventTimes.date(was.get("UNTIL")))))
-                || (was.containsKey("COUNT")
-                        && !now.containsKey("UNTIL")
-                        && (!now.containsKey("COUNT")
-                                || Long.parseLong(now.get("COUNT")) > Long.parseLong(was.get("COUNT"))));
+        boolean longer = grows(was.get("UNTIL"), now.get("UNTIL"), "^(\\d{8}).*")
+                || (!now.containsKey("UNTIL") && grows(was.get("COUNT"), now.get("COUNT"), "^(\\d{1,18})$"));
         return longer || !schedule(part).equals(old.schedule(before));
+    }
+
+    /// @param before a rule's limit, null for none, as is `after`
+    /// @param number has the part that is compared as its group
+    private static boolean grows(String before, String after, String number) {
+        if (before == null || before.equals(after)) {
+            return false;
+        }
+        return after == null
+                || !before.matches(number)
+                || !after.matches(number)
+                || Long.parseLong(after.replaceFirst(number, "$1")) > Long.parseLong(before.replaceFirst(number, "$1"));
     }
 
     public boolean isOver(Instant now) {

@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description =
                 "CalDAV and CardDAV clients edit, invite and sync through a front end while owners are killed and their"
-                        + " users move. No change may be lost or repeated, no connection dropped, no sync token refused,"
-                        + " and no room booked twice.")
+                        + " users move. No change may be lost or repeated, no connection dropped, no sync token"
+                        + " refused, and no room booked twice.")
 public final class DavCampaign extends Campaign {
     private static final Duration BETWEEN_EDITS = Duration.ofMillis(400);
     private static final int EDITS_PER_INVITATION = 10;
