@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.posthouse.testkit.DavAnswer;
 import org.posthouse.testkit.DavClient;
 import org.posthouse.testkit.DavTexts;
@@ -16,8 +20,9 @@ final class ReleasedCalendars {
 
     private ReleasedCalendars() {}
 
-    /// @param token from before the last event was added
-    static void assertKeptAndRestored(InetSocketAddress https, String token, Runnable restore) throws IOException {
+    /// @param sample has a sync token from before the last event was added
+    static void assertKeptAndRestored(InetSocketAddress https, Path sample, Runnable restore) throws IOException {
+        String token = Files.readString(sample.resolve("sync-token"));
         try (DavClient dav =
                 new DavClient(URI.create("https://127.0.0.1:" + https.getPort()), "user1@example.org", "secret")) {
             DavAnswer changes =
@@ -33,6 +38,32 @@ final class ReleasedCalendars {
                             .require(403)
                             .body())
                     .contains("valid-sync-token");
+        }
+    }
+
+    /// Commands, and part of what they print. The sample keeps its deleted event for 999 days, the most there is.
+    static String shown() {
+        boolean kept = Instant.now().isBefore(Instant.parse("2029-09-01T00:00:00Z"));
+        return "room list | lisbon@example.org" + (kept ? "\nundelete list bob | deleted by mistake" : "");
+    }
+
+    /// What `--meetings` has stored.
+    static void assertShared(InetSocketAddress https, String link) throws IOException {
+        try (DavClient dav =
+                new DavClient(URI.create("https://127.0.0.1:" + https.getPort()), "user1@example.org", "secret")) {
+            String home = "/dav/calendars/user1@example.org/";
+            Map<String, String> names = dav.send("PROPFIND", home, DavTexts.propfind("<displayname/>"))
+                    .byName("displayname");
+            names.values().removeIf(name -> !name.equals("Boss"));
+            String shared = home + names.keySet().iterator().next();
+            assertThat(dav.send("GET", shared + "lunch.ics", "").body()).contains("TRIGGER:-PT7M");
+            assertThat(dav.send("GET", link, "").body().replace("\r\n ", ""))
+                    .contains("UID:lunch", "PARTSTAT=ACCEPTED")
+                    .doesNotContain("VALARM");
+            String question = DavTexts.calendar("BEGIN:VFREEBUSY|DTSTART:20350101T000000Z|DTEND:20350201T000000Z"
+                    + "|ATTENDEE:mailto:lisbon@example.org|END:VFREEBUSY");
+            assertThat(dav.send("POST", home + "_outbox/", question).body())
+                    .contains("20350104T100000Z/20350104T110000Z");
         }
     }
 

@@ -353,9 +353,17 @@ class ReleasedTest {
         assertMail("822556a7");
         assertJmap("822556a7");
         String restore = "restore mailbox user1 --in-place --from " + backupAndKey();
-        String token = Files.readString(top.resolve("sync-token"));
         ReleasedCalendars.assertKeptAndRestored(
-                https, token, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
+                https, top, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
+    }
+
+    @Test
+    void roomsSharesAndDeletedEventsOpen() throws Exception {
+        ClusterFolder folder = unpack("63c725a9");
+        var _ = start(folder);
+        assertMail("63c725a9");
+        assertShown(folder, ReleasedCalendars.shown());
+        ReleasedCalendars.assertShared(https, Files.readString(top.resolve("link")));
     }
 
     /// @param table in each row a command, and part of what it prints
