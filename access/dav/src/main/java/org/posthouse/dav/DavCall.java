@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.posthouse.calendars.CollectionChange;
+import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.DirectoryBooks;
 import org.posthouse.calendars.StoredCollection;
@@ -22,6 +23,7 @@ import org.posthouse.scheduling.People;
 import org.posthouse.scheduling.ScheduleInbox;
 import org.posthouse.scheduling.ScheduleTags;
 import org.posthouse.scheduling.share.CalendarAccess;
+import org.posthouse.scheduling.share.Grants;
 import org.posthouse.scheduling.share.SharedView;
 
 /// One request, and what its user can reach.
@@ -151,6 +153,25 @@ record DavCall(
         }
         return given.isPresent()
                 && !given.get().equals(old.orElseThrow().summary().etag());
+    }
+
+    /// Whether the user may change a UID's item in each of the owner's calendars. Scheduling takes them for one event.
+    boolean mayChangeAll(String uid) {
+        if (guest.isEmpty()) {
+            return true;
+        }
+        User self = account().orElseThrow();
+        return collections.all(CollectionId.Type.CALENDAR).stream().allMatch(calendar -> calendar.nameOfUid(uid)
+                .map(name -> Grants.access(
+                                everybody,
+                                collections,
+                                guest.get().owner(),
+                                calendar.id().name(),
+                                self)
+                        .filter(access ->
+                                new SharedView(calendar, self.storedAs(), access).mayChange(calendar.item(name)))
+                        .isPresent())
+                .orElse(true));
     }
 
     /// Of an event that has an organizer, in quotation marks.

@@ -44,6 +44,9 @@ final class PutMethod {
             }
             // A restore may bring back an item that was renamed since. Both stay editable.
             requireFits(collection, path, item, _ -> old.isPresent());
+            if (old.isEmpty() && !call.mayChangeAll(item.uid())) {
+                throw uidConflict(path, "another item has this UID");
+            }
             StoredItem owners = call.view(collection)
                     .map(view -> view.save(change, path.name(), old, item.text()))
                     .map(text -> StoredItem.of(text, CalendarItems.check(text), call.now()))

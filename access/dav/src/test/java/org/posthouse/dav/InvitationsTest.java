@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.calendars.StoredItem;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimeScanner;
+import org.posthouse.mailstore.StoreException;
 import org.posthouse.testkit.DavAnswer;
 import org.posthouse.testkit.DavTexts;
 
@@ -269,5 +271,113 @@ class InvitationsTest extends OfficeFixture {
                 "c",
                 "RECURRENCE-ID:20270111T100000Z|ORGANIZER:mailto:cat@o");
         assertThat(expect(403, "ann", "PUT", "default/c", mixed).body()).contains("same-organizer-in-all-components");
+    }
+
+    @Test
+    void aLetterThatFailsHoldsUpNobodyElse() {
+        failing.put("odd@far.example", new IllegalStateException("a defect"));
+        failing.put("full@far.example", new StoreException(StoreException.Kind.LIMIT, "the mailbox is full"));
+        String later = "DTSTART:20270204T100000Z|" + ANN_INVITES;
+        put("ann", "odd", later + "odd@far.example");
+        put("ann", "full", later + "full@far.example|ATTENDEE:mailto:" + EVE);
+        put("ann", "plan", later + "bob@o");
+        assertThat(sent()).containsExactly("Invitation: full > " + EVE, "Invitation: plan > bob");
+
+        failing.remove("full@far.example");
+        now = now.plus(Duration.ofDays(6));
+        scheduler.dispatcher().sweep(server("vs1"));
+        settle();
+        assertThat(sent()).containsExactly("Invitation: full > full@far.example");
+        assertThat(text("ann", "odd")).contains("5.1:mailto:odd");
+    }
+
+    @Test
+    void anOccurrenceIsCancelledHoweverItsDateIsSpelled() {
+        put("ann", "plan", WEEKLY + "EXDATE:|RDATE:|" + ANN_INVITES + "bob@o");
+        put("ann", "plan", WEEKLY + "EXDATE;VALUE=DATE:20270111|EXDATE:20270118T110000|" + ANN_INVITES + "bob@o");
+        assertThat(status("bob", "plan", "bob")).containsExactly("NEEDS-ACTION", "CANCELLED", "CANCELLED");
+    }
+
+    @Test
+    void aCountThatBecomesADateAsksAgainOnlyIfThatIsLater() {
+        put("ann", "plan", WEEKLY.replace("WEEKLY", "WEEKLY;COUNT=3") + ANN_INVITES + "bob@o");
+        answer("bob", "plan", "ACCEPTED");
+        edit("ann", "plan", text -> text.replace("COUNT=3", "UNTIL=20270119T000000Z"));
+        assertThat(status("ann", "plan", "bob")).containsExactly("ACCEPTED");
+        edit("ann", "plan", text -> text.replace("UNTIL=20270119T000000Z", "COUNT=3"));
+        answer("bob", "plan", "ACCEPTED");
+        edit("ann", "plan", text -> text.replace("COUNT=3", "UNTIL=20270601T000000Z"));
+        assertThat(status("ann", "plan", "bob")).containsExactly("NEEDS-ACTION");
+    }
+
+    @Test
+    void aLargeMeetingThatGrewStepByStepCanBeDeleted() {
+        put(
+                "ann",
+                "plan",
+                WEEKLY + "DESCRIPTION:" + "x".repeat(250_000) + "|" + ANN_INVITES
+                        + "bob@o|ATTENDEE:mailto:cat@o|ATTENDEE:mailto:dan@o");
+        Map.of("20270111", "bob@o", "20270118", "cat@o")
+                .forEach((day, who) -> edit(
+                        "ann",
+                        "plan",
+                        text -> withException(
+                                text,
+                                "plan",
+                                "RECURRENCE-ID:" + day + "T100000Z|DTSTART:" + day + "T120000Z|" + ANN_INVITES + who)));
+        expect(204, "ann", "DELETE", "default/plan", "");
+        assertThat(status("bob", "plan", "bob")).containsOnly("CANCELLED");
+    }
+
+    @Test
+    void manyExcludedDatesCostNoMoreThanTheirText() {
+        String lines =
+                AT_TEN + "|RRULE:FREQ=DAILY|EXDATE:" + days(1500).collect(joining(",")) + "|" + ANN_INVITES + "bob@o";
+        put("ann", "plan", lines);
+        assertThat(megabytesAllocated(() -> {
+                    put("ann", "plan", "LOCATION:here|" + lines);
+                    answer("bob", "plan", "ACCEPTED");
+                }))
+                .isLessThan(200);
+        assertThat(status("ann", "plan", "bob")).containsExactly("ACCEPTED");
+    }
+
+    @Test
+    void messagesBeyondTheLimitAreNotWrittenFirst() {
+        List<String> days = days(400).toList();
+        String event = DavTexts.calendar(
+                "BEGIN:VEVENT|UID:a|" + AT_TEN + "|RRULE:FREQ=DAILY|ORGANIZER:mailto:ann@o|DESCRIPTION:"
+                        + "x".repeat(200_000)
+                        + days.stream()
+                                .map(day -> "|ATTENDEE:mailto:" + day + "@far.example")
+                                .collect(joining())
+                        + "|END:VEVENT"
+                        + days.stream()
+                                .map(day -> "|BEGIN:VEVENT|UID:a|RECURRENCE-ID:" + day + "|DTSTART:" + day
+                                        + "|ATTENDEE:mailto:" + day + "@far.example|END:VEVENT")
+                                .collect(joining()));
+        assertThat(megabytesAllocated(() -> assertThat(
+                                expect(403, "ann", "PUT", "default/a", event).body())
+                        .contains("max-resource-size")))
+                .isLessThan(300);
+    }
+
+    @Test
+    void aFailureThatCannotBeNotedEndsItsEntry() {
+        down.add("vs2");
+        put("ann", "plan", AT_TEN + "|" + ANN_INVITES + "bob@o");
+        put("ann", "plan", AT_TEN + "|DESCRIPTION:" + "x".repeat(StoredItem.BYTES_MAX - 1000)); // too large once folded
+        now = now.plus(Duration.ofDays(6));
+        put("ann", "next", "DTSTART:20270204T100000Z|" + ANN_INVITES + "cat@o");
+        assertThat(path("cat", "next")).isPresent();
+    }
+
+    @Test
+    void aMeetingWhoseRuleNeverMatchesAgainCanBeStoredAndDeleted() {
+        put(
+                "ann",
+                "plan",
+                "DTSTART:20260104T100000Z|RRULE:FREQ=SECONDLY;BYMONTH=2;BYMONTHDAY=30|" + ANN_INVITES + "bob@o");
+        expect(204, "ann", "DELETE", "default/plan", "");
     }
 }

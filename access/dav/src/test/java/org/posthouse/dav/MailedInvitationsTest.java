@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.testkit.DavTexts;
 
 class MailedInvitationsTest extends OfficeFixture {
     private static final String EVE = "eve@far.example";
@@ -130,5 +132,49 @@ class MailedInvitationsTest extends OfficeFixture {
         mail.clear();
         expect(204, "ann", "DELETE", "default/plan", "");
         assertThat(sent()).containsExactly("Cancelled: plan > all");
+    }
+
+    @Test
+    void aLateOccurrenceDoesNotBringACancelledSeriesBack() {
+        receive("ann", EVE, itip("REQUEST", "v", WEEKLY + FROM_EVE));
+        receive("ann", EVE, itip("CANCEL", "v", "SEQUENCE:1|DTSTAMP:20261203T000000Z" + FROM_EVE));
+        receive("ann", EVE, itip("REQUEST", "v", "SEQUENCE:1|DTSTAMP:20261202T000000Z|" + MOVED + FROM_EVE));
+        assertThat(status("ann", "v", "ann")).containsExactly("CANCELLED");
+    }
+
+    @Test
+    void exchangeRepliesToAnOccurrenceInItsOwnZoneAndWithoutAnOrganizer() {
+        put("ann", "plan", AT_TEN + "|RRULE:FREQ=WEEKLY|" + ANN_INVITES + EVE);
+        receive(
+                "ann",
+                EVE,
+                itip(
+                        "REPLY",
+                        "plan",
+                        "ATTENDEE;PARTSTAT=DECLINED;CN=\"Adams, Eve\":MAILTO:" + EVE
+                                + "|COMMENT;LANGUAGE=en-US:\\n|RECURRENCE-ID;TZID=Pacific Standard Time:20270111T020000"
+                                + "|SUMMARY;LANGUAGE=en-US:Declined: plan|SEQUENCE:0|LOCATION;LANGUAGE=en-US:"));
+        assertThat(status("ann", "plan", EVE)).containsExactly("NEEDS-ACTION", "DECLINED");
+    }
+
+    @Test
+    void aColleaguesDelegateCannotCancelByMail() {
+        String lines = AT_TEN + "|ORGANIZER;SENT-BY=\"mailto:cat@o\":mailto:ann@o|ATTENDEE:mailto:bob@o";
+        receive("bob", "ann@o", itip("REQUEST", "v", lines));
+        receive("bob", "cat@o", itip("CANCEL", "v", "SEQUENCE:1|" + lines));
+        assertThat(status("bob", "v", "bob")).containsExactly("NEEDS-ACTION");
+    }
+
+    @Test
+    void aSmallMessageCannotMultiplyALargeSeries() {
+        receive(
+                "ann",
+                EVE,
+                itip("REQUEST", "v", AT_TEN + "|RRULE:FREQ=DAILY|DESCRIPTION:" + "x".repeat(100_000) + FROM_EVE));
+        String cancel = DavTexts.calendar("METHOD:CANCEL"
+                + days(1000)
+                        .map(day -> "|BEGIN:VEVENT|UID:v|RECURRENCE-ID:" + day + FROM_EVE + "|END:VEVENT")
+                        .collect(Collectors.joining()));
+        assertThat(megabytesAllocated(() -> receive("ann", EVE, cancel))).isLessThan(300);
     }
 }

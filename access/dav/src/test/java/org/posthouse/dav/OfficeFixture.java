@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.EventTimes;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.change.AddressingCommand;
@@ -71,6 +75,8 @@ abstract class OfficeFixture implements ServerCalls.Transport {
     final String domain = "office" + OFFICES.incrementAndGet() + ".example";
     final List<InvitationMailer.Letter> mail = new CopyOnWriteArrayList<>();
     final Set<String> down = ConcurrentHashMap.newKeySet();
+    /// By recipient: what a letter to them fails with.
+    final Map<String, RuntimeException> failing = new ConcurrentHashMap<>();
     volatile Instant now = Instant.parse("2027-01-01T00:00:00Z");
     volatile ClusterImage image = ClusterImage.EMPTY;
     /// As a lost owner would, the next calls take effect but are not answered.
@@ -151,6 +157,9 @@ abstract class OfficeFixture implements ServerCalls.Transport {
     }
 
     private List<String> submit(ServerCalls.Server server, InvitationMailer.Letter letter) {
+        letter.to().stream().filter(failing::containsKey).findFirst().ifPresent(address -> {
+            throw failing.get(address);
+        });
         mail.stream()
                 .filter(each -> each.id().equals(letter.id()))
                 .findFirst()
@@ -271,5 +280,19 @@ abstract class OfficeFixture implements ServerCalls.Transport {
                 "END:VCALENDAR",
                 ("BEGIN:VEVENT|UID:" + uid + "|SUMMARY:" + uid + "|" + lines + "|END:VEVENT|END:VCALENDAR")
                         .replace("|", "\r\n"));
+    }
+
+    /// Times of a daily series from [#AT_TEN].
+    static Stream<String> days(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(n ->
+                        EventTimes.utc(Instant.parse("2027-01-04T10:00:00Z").plus(Duration.ofDays(n))));
+    }
+
+    static long megabytesAllocated(Runnable work) {
+        var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        work.run();
+        return (threads.getCurrentThreadAllocatedBytes() - before) >> 20;
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -190,5 +191,68 @@ class RoomsTest extends OfficeFixture {
         assertThat(search.apply("c:calendar-user-address-set", "AN").texts("displayname"))
                 .containsExactly(own("ann@o"), own("dan@o"));
         expect(403, "ann", "PROPFIND", "/dav/principals/tenant@x" + domain + "/", "");
+    }
+
+    private static String moved(String to) {
+        return "RECURRENCE-ID:20270111T100000Z|DTSTART:" + to + "|DURATION:PT1H" + ROOM;
+    }
+
+    @Test
+    void aWithdrawnExceptionOfADeclinedSeriesDoesNotLeaveAGap() {
+        book("first", AT_TEN);
+        book("weekly", AT_TEN + "|RRULE:FREQ=WEEKLY");
+        edit("ann", "weekly", text -> withException(text, "weekly", moved("20270112T100000Z")));
+        expect(204, "ann", "DELETE", "default/first", "");
+        assertThat(book("weekly", AT_TEN + "|RRULE:FREQ=WEEKLY")).containsExactly("ACCEPTED");
+        assertThat(book("second", "DTSTART:20270111T100000Z|DURATION:PT1H")).containsExactly("DECLINED");
+    }
+
+    @Test
+    void aDeclinedOccurrenceStaysSoWhenItsSeriesIsAccepted() {
+        book("first", AT_TEN);
+        book("other", AT_TWO);
+        book("weekly", AT_TEN + "|RRULE:FREQ=WEEKLY");
+        edit("ann", "weekly", text -> withException(text, "weekly", moved("20270104T140000Z")));
+        expect(204, "ann", "DELETE", "default/first", "");
+        edit("ann", "weekly", text -> text.replace("FREQ=WEEKLY", "FREQ=WEEKLY\r\nLOCATION:here\r\nSEQUENCE:1"));
+        assertThat(status("ann", "weekly", "room")).containsExactly("ACCEPTED", "DECLINED");
+    }
+
+    @Test
+    void anOccurrenceThatIsBothExcludedAndMovedIsHeld() {
+        book("weekly", AT_TEN + "|RRULE:FREQ=WEEKLY");
+        edit("ann", "weekly", text -> withException(text, "weekly", moved("20270112T100000Z")));
+        edit(
+                "ann",
+                "weekly",
+                text -> text.replace("FREQ=WEEKLY", "FREQ=WEEKLY\r\nEXDATE:20270111T100000Z\r\nLOCATION:here"));
+        assertThat(status("ann", "weekly", "room")).containsExactly("ACCEPTED", "ACCEPTED");
+        assertThat(book("second", "DTSTART:20270112T100000Z|DURATION:PT1H")).containsExactly("DECLINED");
+    }
+
+    @Test
+    void aManagerCannotFreeABookingBehindItsOrganizersBack() {
+        book("weekly", AT_TEN + "|RRULE:FREQ=WEEKLY");
+        String path = SharedName.of(user("room"), "default").text() + "/weekly.ics";
+        String text = plain(expect(200, "dan", "GET", path, "").body());
+        Map.of(
+                        "T100000Z", "T103000Z",
+                        "OPAQUE", "TRANSPARENT",
+                        "FREQ=WEEKLY", "FREQ=WEEKLY;COUNT=1",
+                        "SUMMARY:", "STATUS:CANCELLED\r\nSUMMARY:",
+                        "ORGANIZER", "X-WAS")
+                .forEach((from, to) -> expect(409, "dan", "PUT", path, text.replace(from, to)));
+        expect(204, "dan", "PUT", path, text.replace("FREQ=WEEKLY", "FREQ=WEEKLY\r\nEXDATE:20270111T100000Z"));
+        assertThat(status("ann", "weekly", "room")).containsExactly("ACCEPTED", "DECLINED");
+    }
+
+    @Test
+    void aRoomIsAskedOnceTheClientLeavesThatToTheServer() {
+        book("first", AT_TEN);
+        put(
+                "ann",
+                "clash",
+                AT_TEN + "|ORGANIZER:mailto:ann@o|ATTENDEE;SCHEDULE-AGENT=CLIENT;PARTSTAT=ACCEPTED:mailto:room@o");
+        assertThat(book("clash", AT_TEN)).containsExactly("DECLINED");
     }
 }

@@ -230,4 +230,19 @@ class SharedCalendarsTest extends OfficeFixture {
         expect(200, "ann", "POST", "default/", "<unpublish-calendar" + APPLE + "/>");
         assertThat(scheduler.links().fetch(link, "")).isEmpty();
     }
+
+    @Test
+    void anEditorCannotReachAMeetingInAnotherCalendarByItsUid() {
+        put("ann", "plan", AT_TEN + "|" + ANN_INVITES + "cat@o");
+        put("ann", "secret", AT_TWO + "|CLASS:PRIVATE|" + ANN_INVITES + "cat@o");
+        expect(201, "ann", "MKCALENDAR", "work/", "");
+        share(200, "work", "bob@o", "read-write");
+        String alone = AT_TEN + "|ORGANIZER:mailto:ann@o";
+        expect(409, "bob", "PUT", anns("work") + "plan", DavTexts.event("plan", alone));
+
+        share(200, "default", "bob@o", "read-write");
+        expect(409, "bob", "PUT", anns("work") + "secret", DavTexts.event("secret", alone));
+        expect(201, "bob", "PUT", anns("work") + "plan", text("ann", "plan"));
+        assertThat(status("cat", "plan", "cat")).containsExactly("NEEDS-ACTION");
+    }
 }

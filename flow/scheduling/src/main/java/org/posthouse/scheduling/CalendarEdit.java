@@ -2,7 +2,6 @@ package org.posthouse.scheduling;
 
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -65,7 +64,9 @@ public final class CalendarEdit {
     public StoredItem schedule(
             CollectionId calendar, String name, Optional<StoredItem> old, StoredItem item, boolean unseenReplies) {
         if (people.room(owner).isPresent()) {
-            new RoomBooking(collections, people, owner, now).requireFree(parse(item));
+            RoomBooking booking = new RoomBooking(collections, people, owner, now);
+            old.ifPresent(before -> booking.requireKept(parse(before), parse(item)));
+            booking.requireFree(parse(item));
         }
         StoredItem stored = item;
         if (mayBeMeeting(item.text())
@@ -161,15 +162,21 @@ public final class CalendarEdit {
         Meeting named = next.parts().isEmpty() ? old : next;
         String as = Parts.address(named.organizer().orElseThrow());
         Set<String> asked = new HashSet<>();
-        List<ItipMessage> messages = Invitations.of(
-                old, sent, owner.address(), (part, attendee) -> addressing.reaches(named, part, attendee), now);
-        for (ItipMessage message : messages) {
-            addressing.post(outbox, message, as);
-            if (message.news() == ItipMessage.News.INVITATION || message.news() == ItipMessage.News.UPDATE) {
-                asked.addAll(message.recipients());
-            }
-        }
-        if (!messages.isEmpty()) {
+        Set<String> told = new HashSet<>();
+        Invitations.send(
+                old,
+                sent,
+                owner.address(),
+                (part, attendee) -> addressing.reaches(named, part, attendee),
+                now,
+                message -> {
+                    addressing.post(outbox, message, as);
+                    told.addAll(message.recipients());
+                    if (message.news() == ItipMessage.News.INVITATION || message.news() == ItipMessage.News.UPDATE) {
+                        asked.addAll(message.recipients());
+                    }
+                });
+        if (!told.isEmpty()) {
             editOrganizer(next, signed);
         }
         next.parts().values().forEach(part -> part.properties()

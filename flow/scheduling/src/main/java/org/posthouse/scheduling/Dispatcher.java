@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.UserCollections;
+import org.posthouse.calendars.format.InvalidItemException;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -24,7 +25,7 @@ import org.posthouse.scheduling.itip.ItipMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Empties the [Outbox]es of the virtual servers that this node owns. Each recipient gets a user's messages in order,
+/// Empties the [Outbox]es of the virtual servers that this node owns. Each calendar gets a user's messages in order,
 /// and one who cannot be reached holds up nobody else.
 public final class Dispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
@@ -121,12 +122,12 @@ public final class Dispatcher {
         People people = scheduler.people();
         List<String> failed = new ArrayList<>();
         List<String> calendars = new ArrayList<>(entry.calendars());
-        List<Outbox.Mailing> letters = new ArrayList<>(entry.letters());
+        List<Outbox.Mailing> letters = new ArrayList<>();
         calendars.removeIf(name -> people.storedAs(name)
                 .map(to ->
                         attempt(name, blocked, () -> file(user, to, entry) ? List.of() : List.of(to.address()), failed))
                 .orElse(true));
-        letters.removeIf(mailing -> attempt(SMTP, blocked, () -> mail(user, entry, mailing), failed));
+        entry.letters().forEach(mailing -> letters.addAll(post(user, entry, mailing, blocked, failed)));
         if (scheduler.clock().millis() - entry.millis() > LIFETIME.toMillis()) {
             calendars.forEach(name -> people.storedAs(name).ifPresent(to -> failed.add(to.address())));
             letters.forEach(mailing -> failed.addAll(mailing.to()));
@@ -135,7 +136,11 @@ public final class Dispatcher {
         }
         if (!failed.isEmpty() && entry.message() != null) {
             LOG.info("an invitation or reply of {} did not reach {}", user.address(), failed);
-            scheduler.filer().noteFailure(collections, entry, failed);
+            try {
+                scheduler.filer().noteFailure(collections, entry, failed);
+            } catch (SchedulingException | InvalidItemException e) {
+                LOG.info("failed to note that in the event: {}", e.getMessage());
+            }
         }
         return entry.with(calendars, letters);
     }
@@ -151,9 +156,36 @@ public final class Dispatcher {
             return true;
         } catch (StoreException e) {
             LOG.info("failed to pass on an invitation or reply, will retry: {}", e.getMessage());
-            blocked.add(recipient);
-            return false;
+        } catch (RuntimeException e) {
+            LOG.error("failed to pass on an invitation or reply, will retry.", e);
         }
+        blocked.add(recipient);
+        return false;
+    }
+
+    /// @return what is to be tried again
+    private List<Outbox.Mailing> post(
+            User user, Outbox.Entry entry, Outbox.Mailing mailing, Set<String> blocked, List<String> failed) {
+        if (blocked.contains(SMTP)) {
+            return List.of(mailing);
+        }
+        try {
+            failed.addAll(mail(user, entry, mailing));
+            return List.of();
+        } catch (StoreException e) {
+            LOG.info("failed to mail an invitation or reply, will retry: {}", e.getMessage());
+            if (e.kind() != StoreException.Kind.LIMIT) {
+                blocked.add(SMTP);
+            } else if (mailing.to().size() > 1) { // The others need not wait for one recipient.
+                return mailing.to().stream()
+                        .map(to -> new Outbox.Mailing(List.of(to), mailing.filed()))
+                        .flatMap(single -> post(user, entry, single, blocked, failed).stream())
+                        .toList();
+            }
+        } catch (RuntimeException e) {
+            LOG.error("failed to mail an invitation or reply, will retry.", e);
+        }
+        return List.of(mailing);
     }
 
     private boolean file(User from, User to, Outbox.Entry entry) {

@@ -154,8 +154,9 @@ public final class InvitationFiler {
         }
     }
 
-    /// SENT-BY counts only if the organizer has named it before: anybody could claim it.
-    private static boolean isFromOrganizer(Meeting old, Incoming incoming) {
+    /// SENT-BY counts only if the organizer has named it before: anybody could claim it. Our own users'
+    /// delegates write in the organizer's name, and only while they may.
+    private boolean isFromOrganizer(Meeting old, Incoming incoming) {
         Meeting message = incoming.message;
         Optional<String> organizer = message.organizer().map(message::identity);
         if (organizer.isEmpty() || (!old.parts().isEmpty() && !old.isOrganizedBy(organizer.get()))) {
@@ -163,6 +164,7 @@ public final class InvitationFiler {
         }
         return organizer.get().equals(incoming.sender)
                 || old.organizer()
+                        .filter(_ -> scheduler.people().user(organizer.get()).isEmpty())
                         .flatMap(known -> known.parameter("SENT-BY"))
                         .map(uri -> old.identity(Parts.address(uri)))
                         .filter(incoming.sender::equals)

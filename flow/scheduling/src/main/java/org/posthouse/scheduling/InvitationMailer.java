@@ -10,6 +10,6 @@ public interface InvitationMailer {
     record Letter(String id, String user, String from, List<String> to, boolean filed, long millis, byte[] message) {}
 
     /// @return the recipients that are refused for good
-    /// @throws StoreException if it is to be tried again
+    /// @throws StoreException if it is to be tried again; of kind `LIMIT` if that is only for some recipient
     List<String> send(ServerCalls.Server server, Letter letter);
 }

@@ -89,6 +89,18 @@ record RoomBooking(UserCollections collections, People people, User room, Instan
         });
     }
 
+    /// For a member's change to an event. Its organizer hears only of a refusal, and would count on the room otherwise.
+    ///
+    /// @throws SchedulingException if it frees or moves somebody's booking
+    void requireKept(Meeting old, Meeting next) {
+        Optional<String> organizer = old.organizer().map(old::identity).filter(each -> !each.equals(room.address()));
+        if (organizer.isPresent() && !(next.isOrganizedBy(organizer.get()) && next.keepsTimes(old))) {
+            throw new SchedulingException(
+                    SchedulingException.Reason.ROOM_TAKEN,
+                    "only its organizer can change the time of a booking; delete it to decline it");
+        }
+    }
+
     /// Why components cannot have the room.
     ///
     /// @param asked those to which the booking window applies

@@ -38,7 +38,7 @@ public record OutgoingInvitations(Function<String, Optional<Submitter>> submitte
         Submitter.Checked checked = check(submitter, client, letter, refused);
         if (checked instanceof Submitter.RecipientsRefused(Map<String, Answer> answers)) {
             if (!letter.filed()) { // A colleague's full mailbox is no reason to wait.
-                answers.values().forEach(OutgoingInvitations::requireFinal);
+                answers.values().forEach(each -> requireFinal(each, StoreException.Kind.LIMIT));
             }
             refused.addAll(answers.keySet());
             if (refused.size() == letter.to().size()) {
@@ -62,7 +62,7 @@ public record OutgoingInvitations(Function<String, Optional<Submitter>> submitte
                                 Instant.ofEpochMilli(letter.millis()),
                                 new ByteArrayInputStream(letter.message()));
                 };
-        requireFinal(answer);
+        requireFinal(answer, StoreException.Kind.OVERLOADED);
         return answer.positive() ? refused : letter.to();
     }
 
@@ -79,9 +79,9 @@ public record OutgoingInvitations(Function<String, Optional<Submitter>> submitte
                 letter.message().length);
     }
 
-    private static void requireFinal(Answer answer) {
+    private static void requireFinal(Answer answer, StoreException.Kind otherwise) {
         if (answer.code() / 100 == 4) {
-            throw new StoreException(StoreException.Kind.OVERLOADED, answer.text());
+            throw new StoreException(otherwise, answer.text());
         }
     }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.calendars.format.VProperty;
@@ -23,23 +25,32 @@ public final class Invitations {
     private static final int SINGLE_MESSAGES_MAX = 5;
     private static final Set<String> CONTENT =
             Set.of("SUMMARY", "LOCATION", "DESCRIPTION", "URL", "ATTACH", "CONFERENCE", "GEO");
+    /// They can be large, and no limit should keep a meeting from being deleted.
+    private static final Set<String> NOT_IN_CANCEL = Set.of("DESCRIPTION", "X-ALT-DESC", "ATTACH", "EXDATE");
 
     private final Instant now;
-    private final List<ItipMessage> messages = new ArrayList<>();
+    private final Consumer<ItipMessage> out;
 
     /// Attendees with equal parts get the same messages.
     private record Audience(Set<String> before, Set<String> after, boolean forced) {}
 
-    private Invitations(Instant now) {
+    private Invitations(Instant now, Consumer<ItipMessage> out) {
+        this.out = out;
         this.now = now;
     }
 
     /// @param old without events if the meeting is new, as is `next` if it is deleted
     /// @param reached whether the server sends to an attendee of a component
-    public static List<ItipMessage> of(
-            Meeting old, Meeting next, String organizer, BiPredicate<VComponent, VProperty> reached, Instant now) {
+    /// @param out gets each message at once, and so can refuse before all are written
+    public static void send(
+            Meeting old,
+            Meeting next,
+            String organizer,
+            BiPredicate<VComponent, VProperty> reached,
+            Instant now,
+            Consumer<ItipMessage> out) {
         if (old.isOver(now) && next.isOver(now)) {
-            return List.of();
+            return;
         }
         Map<String, Set<String>> before = keysByAttendee(old);
         Map<String, Set<String>> after = keysByAttendee(next);
@@ -54,18 +65,30 @@ public final class Invitations {
                 }
             }));
         }
+        // Whom the client no longer invites itself, the server does (RFC 6638, 3.2.1.2).
+        Set<String> handedOver = leftToClient(old);
+        handedOver.removeAll(leftToClient(next));
+        forced.addAll(handedOver);
         served.remove(organizer);
         served.values().removeIf(sends -> !sends);
         for (String person : served.keySet()) {
+            Set<String> had = before.getOrDefault(person, Set.of());
             var audience = new Audience(
-                    before.getOrDefault(person, Set.of()),
+                    had.contains(Meeting.SERIES) && !after.containsKey(person) ? Set.of(Meeting.SERIES) : had,
                     after.getOrDefault(person, Set.of()),
                     forced.contains(person));
             audiences.computeIfAbsent(audience, _ -> new ArrayList<>()).add(person);
         }
-        Invitations all = new Invitations(now);
+        Invitations all = new Invitations(now, out);
         audiences.forEach((audience, people) -> all.tell(people, old, next, audience));
-        return all.messages;
+    }
+
+    private static Set<String> leftToClient(Meeting meeting) {
+        return meeting.parts().values().stream()
+                .flatMap(part -> part.all("ATTENDEE").stream())
+                .filter(attendee -> !Parts.isServed(attendee))
+                .map(meeting::identity)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static Map<String, Set<String>> keysByAttendee(Meeting meeting) {
@@ -82,8 +105,8 @@ public final class Invitations {
 
     /// The meeting as somebody sees it who is invited to some parts.
     private static Meeting view(Meeting whole, Set<String> keys) {
-        Meeting view = whole.copy();
-        view.parts().keySet().retainAll(keys);
+        Meeting view = whole.blank();
+        keys.forEach(key -> view.parts().put(key, Parts.copy(whole.parts().get(key))));
         view.part(Meeting.SERIES).ifPresent(series -> whole.parts().forEach((key, part) -> {
             if (!keys.contains(key)) {
                 VProperty id = part.first("RECURRENCE-ID").orElseThrow();
@@ -125,9 +148,11 @@ public final class Invitations {
         List<VComponent> dropped = new ArrayList<>();
         boolean whole = false;
         boolean attendees = false;
+        var earlier = before.instances();
+        var later = after.instances();
         for (String key : keys) {
-            Optional<VComponent> was = before.instance(key);
-            Optional<VComponent> is = after.instance(key);
+            Optional<VComponent> was = earlier.apply(key);
+            Optional<VComponent> is = later.apply(key);
             if (is.isEmpty()) {
                 was.ifPresent(dropped::add);
             } else if (!was.map(part -> content(before, part)).equals(Optional.of(content(after, is.get())))) {
@@ -171,6 +196,7 @@ public final class Invitations {
         Meeting message = only(before, parts);
         message.parts().forEach((key, part) -> {
             Optional<VComponent> remains = next.instance(key);
+            Parts.remove(part, NOT_IN_CANCEL::contains);
             Parts.set(part, "STATUS", "CANCELLED");
             Parts.sequence(part, remains.map(Parts::sequence).orElse(Parts.sequence(part) + 1));
             if (remains.filter(each -> !Parts.isCancelled(each)).isPresent()) {
@@ -188,6 +214,6 @@ public final class Invitations {
     }
 
     private void add(List<String> people, Meeting meeting, String method, ItipMessage.News news) {
-        messages.add(new ItipMessage(meeting.message(method, now), people, news));
+        out.accept(new ItipMessage(meeting.message(method, now), people, news));
     }
 }

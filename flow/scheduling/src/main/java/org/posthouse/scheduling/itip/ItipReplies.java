@@ -43,14 +43,22 @@ public final class ItipReplies {
         keys.addAll(next.parts().keySet());
         keys.addAll(next.excluded());
         Meeting reply = latest.blank();
+        var earlier = old.instances();
+        var later = next.instances();
         for (String key : keys) {
-            Optional<VComponent> before = old.instance(key);
-            Optional<VComponent> after = next.instance(key);
+            Optional<VComponent> before = earlier.apply(key);
+            Optional<VComponent> after = later.apply(key);
             String was = status(old, before, attendee).orElse(Parts.NEEDS_ACTION);
             String is = status(next, after, attendee).orElse(Parts.DECLINED);
+            // The answer to a series would otherwise count for this exception too.
+            boolean differs = next.parts().containsKey(key)
+                    && status(reply, reply.part(Meeting.SERIES), attendee)
+                            .filter(all -> !all.equals(is))
+                            .isPresent()
+                    && !is.equals(Parts.NEEDS_ACTION);
             after.filter(part -> next.attendee(part, attendee).isPresent())
                     .or(() -> before)
-                    .filter(part -> (forced || !is.equals(was)) && !Parts.isCancelled(part))
+                    .filter(part -> (forced || differs || !is.equals(was)) && !Parts.isCancelled(part))
                     .flatMap(part -> answer(latest, part, attendee, is, sentBy))
                     .ifPresent(reply::put);
         }

@@ -2,6 +2,7 @@ package org.posthouse.scheduling.itip;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -47,6 +50,7 @@ public final class Meeting {
             "CLASS",
             "TRANSP",
             "STATUS");
+    private static final int CHARS_PER_STEP = 8;
     private static final DateTimeFormatter DATE_TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
 
     private final VComponent head;
@@ -54,7 +58,7 @@ public final class Meeting {
     private final WorkBudget budget;
     private final SortedMap<String, VComponent> parts = new TreeMap<>();
     private EventTimes times;
-    private boolean allDay;
+    private Optional<VProperty> seriesStart = Optional.empty();
 
     private Meeting(VComponent head, UnaryOperator<String> identities, WorkBudget budget) {
         this.head = head;
@@ -79,7 +83,7 @@ public final class Meeting {
     /// With the same zones, but without events.
     public Meeting blank() {
         Meeting blank = new Meeting(Parts.copy(head), identities, budget);
-        blank.allDay = allDay;
+        blank.seriesStart = seriesStart;
         return blank;
     }
 
@@ -113,10 +117,7 @@ public final class Meeting {
     /// Adds or replaces it.
     void put(VComponent part) {
         if (part.first("RECURRENCE-ID").isEmpty()) {
-            allDay = part.first("DTSTART")
-                    .map(times::moment)
-                    .filter(Moment::allDay)
-                    .isPresent();
+            seriesStart = part.first("DTSTART");
         }
         parts.put(key(part), part);
     }
@@ -125,11 +126,19 @@ public final class Meeting {
         return part.first("RECURRENCE-ID").map(id -> key(times.moment(id))).orElse(SERIES);
     }
 
-    /// Outlook names a day by its midnight in the organizer's zone.
+    /// Outlook names a day by its midnight in the organizer's zone. Others name a time by its day, or without a zone.
     private String key(Moment id) {
-        return allDay || id.allDay()
-                ? id.local().toLocalDate().toString()
-                : id.instant().toString();
+        Moment start = seriesStart.map(times::moment).orElse(id);
+        if (start.allDay()) {
+            return id.local().toLocalDate().toString();
+        }
+        if (seriesStart.isEmpty() || !(id.allDay() || id.floating())) {
+            return id.instant().toString();
+        }
+        LocalDateTime local = id.allDay() ? id.local().with(start.local().toLocalTime()) : id.local();
+        return times.moment(shifted(seriesStart.get(), "DTSTART", Duration.between(start.local(), local)))
+                .instant()
+                .toString();
     }
 
     void takeZones(Meeting other) {
@@ -156,12 +165,19 @@ public final class Meeting {
         return part(key).or(() -> derived(key));
     }
 
+    /// The same, for many keys.
+    Function<String, Optional<VComponent>> instances() {
+        Set<String> excluded = excluded();
+        return key -> excluded.contains(key) ? part(key) : instance(key);
+    }
+
     /// Empty if the series has no such occurrence.
     Optional<VComponent> derived(String key) {
         if (key.equals(SERIES) || !parts.containsKey(SERIES)) {
             return Optional.empty();
         }
         VComponent series = parts.get(SERIES);
+        budget.spend(series.text().length() / CHARS_PER_STEP); // It is read, and copied for each occurrence.
         Instant near = Instant.parse(key.contains("T") ? key : key + "T00:00:00Z");
         List<Moment> found = new ArrayList<>();
         boolean _ = new Occurrences(calendar(List.of(series)), times)
@@ -220,8 +236,22 @@ public final class Meeting {
         Map<String, String> now = rule(part);
         Map<String, String> was = rule(before);
         boolean longer = grows(was.get("UNTIL"), now.get("UNTIL"), "^(\\d{8}).*")
-                || (!now.containsKey("UNTIL") && grows(was.get("COUNT"), now.get("COUNT"), "^(\\d{1,18})$"));
+                || (now.containsKey("UNTIL")
+                        ? exceeds(part, was.getOrDefault("COUNT", ""))
+                        : grows(was.get("COUNT"), now.get("COUNT"), "^(\\d{1,18})$"));
         return longer || !schedule(part).equals(old.schedule(before));
+    }
+
+    /// Whether a component's rule yields more occurrences than a COUNT, if there is one.
+    private boolean exceeds(VComponent part, String count) {
+        if (!count.matches("\\d{1,18}")) {
+            return false;
+        }
+        VComponent plain = Parts.copy(part);
+        Parts.remove(plain, Set.of("EXDATE", "RDATE")::contains);
+        AtomicLong left = new AtomicLong(Long.parseLong(count));
+        return !new Occurrences(calendar(List.of(plain)), times)
+                .forEach(TimeRange.ALWAYS, _ -> true, _ -> left.getAndDecrement() > 0);
     }
 
     /// @param before a rule's limit, null for none, as is `after`
@@ -236,9 +266,33 @@ public final class Meeting {
                 || Long.parseLong(after.replaceFirst(number, "$1")) > Long.parseLong(before.replaceFirst(number, "$1"));
     }
 
+    /// Whether it takes the same time as an earlier revision, but for occurrences that it excludes.
+    public boolean keepsTimes(Meeting old) {
+        return old.parts.entrySet().stream()
+                        .allMatch(was -> parts.containsKey(was.getKey())
+                                || instance(was.getKey()).isEmpty())
+                && parts.entrySet().stream().allMatch(part -> old.instance(part.getKey())
+                        .filter(was -> old.timeTaken(was).equals(timeTaken(part.getValue())))
+                        .isPresent());
+    }
+
+    private String timeTaken(VComponent part) {
+        Map<String, String> rule = rule(part);
+        return schedule(part)
+                + rule.get("UNTIL")
+                + rule.get("COUNT")
+                + Parts.isCancelled(part)
+                + part.has("TRANSP", "TRANSPARENT");
+    }
+
+    /// False if it would take too long to find out.
     public boolean isOver(Instant now) {
-        return new Occurrences(calendar(), times)
-                .forEach(new TimeRange(now, TimeRange.ALWAYS.end()), _ -> true, _ -> false);
+        try {
+            return new Occurrences(calendar(), new EventTimes(head, budget.forItem()))
+                    .forEach(new TimeRange(now, TimeRange.ALWAYS.end()), _ -> true, _ -> false);
+        } catch (WorkBudget.ExhaustedException _) {
+            return false;
+        }
     }
 
     public String identity(String address) {

@@ -27,8 +27,12 @@ public record RequestFiling(String attendee, boolean byMail) {
             String key = merged.key(sent);
             Optional<VComponent> before = old.instance(key);
             named.add(key);
-            // An exception has a sequence of its own in some programs, so only its like makes it old.
-            if (old.part(key).filter(own -> isOlder(sent, own)).isPresent()) {
+            // An exception has a sequence of its own in some programs, so only its like, or the end of its series,
+            // makes it old.
+            if (old.part(key)
+                    .or(() -> old.part(Meeting.SERIES).filter(Parts::isCancelled))
+                    .filter(own -> isOlder(sent, own))
+                    .isPresent()) {
                 if (key.equals(Meeting.SERIES)) {
                     return old;
                 }
@@ -36,14 +40,18 @@ public record RequestFiling(String attendee, boolean byMail) {
             }
             boolean moved = before.map(own -> Parts.isCancelled(own) || merged.reschedules(sent, old, own))
                     .orElse(true);
-            dropsExceptions |= key.equals(Meeting.SERIES) && before.isPresent() && (moved || !byMail);
+            dropsExceptions |= key.equals(Meeting.SERIES) && (!byMail || (moved && before.isPresent()));
             personalise(merged, sent, before.or(() -> old.part(Meeting.SERIES)), moved);
             merged.put(sent);
         }
         if (dropsExceptions) {
             merged.parts().keySet().retainAll(named);
         }
-        merged.parts().keySet().removeAll(merged.excluded());
+        Set<String> excluded = merged.excluded();
+        if (named.contains(Meeting.SERIES)) { // Some programs also exclude what they have moved.
+            excluded.removeAll(named);
+        }
+        merged.parts().keySet().removeAll(excluded);
         return merged;
     }
 
