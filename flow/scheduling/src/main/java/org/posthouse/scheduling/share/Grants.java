@@ -74,7 +74,9 @@ public record Grants(SortedMap<String, CalendarAccess> readers, String secret) {
     /// Replaces a calendar's, and tells the readers whose access changes.
     public void store(UserCollections owner, String calendar, CollectionChange change, Outbox outbox) {
         Grants before = of(owner, calendar);
-        change.write(equals(NONE) ? KIND.removing(key(calendar)) : KIND.putting(key(calendar), this));
+        if (!equals(before)) { // An empty record stays, or a restore would bring back what was withdrawn.
+            change.write(KIND.putting(key(calendar), this));
+        }
         outbox.announceShares(Stream.concat(before.readers.keySet().stream(), readers.keySet().stream())
                 .distinct()
                 .filter(reader -> before.readers.get(reader) != readers.get(reader))

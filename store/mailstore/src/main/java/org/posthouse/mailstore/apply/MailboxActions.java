@@ -44,8 +44,8 @@ final class MailboxActions {
         ensureUser(work, action.user());
         if (!known) {
             action.uses().forEach((name, use) -> make(work, action.user(), MailboxNameRules.forNew(work, name), use));
-            if (work.meta.level
-                    >= Meta.LEVEL_OF_SUBSCRIPTIONS) { // or Thunderbird hides them, and fails to create its own
+            // Or Thunderbird hides them, and fails to create its own.
+            if (work.meta.level >= Meta.LEVEL_OF_SUBSCRIPTIONS) {
                 action.uses()
                         .keySet()
                         .forEach(name -> subscribe(work, new Action.Subscribe(action.user(), name, true)));
