@@ -1,21 +1,36 @@
 package org.posthouse.dav;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.posthouse.calendars.CollectionId;
+import org.posthouse.calendars.StoredItem;
+import org.posthouse.calendars.files.CollectionWriter;
+import org.posthouse.calendars.files.SourceCollection;
 import org.posthouse.calendars.format.CardVersions;
+import org.posthouse.calendars.format.TimeRange;
 import org.posthouse.calendars.format.TimeZones;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.scheduling.itip.Parts;
 
-/// GET and HEAD of an item.
+/// GET and HEAD of an item, or of a whole collection.
 final class GetMethod {
     private static final Pattern VERSION = Pattern.compile("(?i)version=\"?([34]\\.0)");
 
     private GetMethod() {}
 
     static DavResponse run(DavCall call, DavPath path) {
-        if (!(call.resource(path) instanceof DavResource.Item item)) {
+        DavResource resource = call.resource(path);
+        if (resource instanceof DavResource.Collection collection
+                && (collection.path().isStored() || collection.path().isDirectory())) {
+            return file(collection);
+        }
+        if (!(resource instanceof DavResource.Item item)) {
             return DavResponse.text(
                     200, "text/plain; charset=utf-8", "Enter this address in a CalDAV or CardDAV client.\n");
         }
@@ -42,13 +57,50 @@ final class GetMethod {
                 .orElse(response);
     }
 
+    private static DavResponse file(DavResource.Collection collection) {
+        Dialect dialect = collection.path().dialect();
+        Map<String, String> headers =
+                Map.of("Content-Type", dialect.contentType(), "Content-Disposition", disposition(collection));
+        return new DavResponse(200, headers, true, out -> {
+            CollectionWriter writer = new CollectionWriter(dialect.type, collection.settings(), out);
+            for (String name : collection.items().list(TimeRange.ALWAYS).keySet()) {
+                Optional<StoredItem> item = collection.items().item(name);
+                if (item.isPresent()) {
+                    writer.add(item.get().text());
+                }
+            }
+            writer.finish();
+        });
+    }
+
+    /// RFC 6266, 4.3.
+    private static String disposition(DavResource.Collection collection) {
+        CollectionId id = collection.path().id();
+        String title = SourceCollection.title(collection.settings());
+        String untitled =
+                !id.isDefault() ? id.name() : id.type() == CollectionId.Type.CALENDAR ? "Calendar" : "Contacts";
+        String name = (title.isEmpty() ? untitled : title)
+                        .replaceAll("[^\\p{L}\\p{M}\\p{N} ()@.-]", "_")
+                        .replaceFirst("(.{80}).+", "$1")
+                + id.type().ending();
+        return "attachment; filename=\"" + name.replaceAll("[^ -~]", "_") + "\"; filename*=UTF-8''"
+                + URLEncoder.encode(name, UTF_8).replace("+", "%20");
+    }
+
     /// For webmail, which has no zones of its own to put into an event.
     static DavResponse zone(String name) {
         VComponent calendar = new VComponent("VCALENDAR");
         Parts.set(calendar, "VERSION", "2.0");
         Parts.set(calendar, "PRODID", "-//Posthouse//Calendar//EN");
-        calendar.components()
-                .add(TimeZones.of(name.replace("%2F", "/").replace("%2B", "+")).orElseThrow(DavException::notFound));
+        calendar.components().add(TimeZones.of(decoded(name)).orElseThrow(DavException::notFound));
         return DavResponse.text(200, Dialect.CALDAV.contentType(), calendar.text());
+    }
+
+    private static String decoded(String name) {
+        try {
+            return URLDecoder.decode(name.replace("+", "%2B"), UTF_8);
+        } catch (IllegalArgumentException _) {
+            throw DavException.notFound();
+        }
     }
 }

@@ -113,6 +113,9 @@ class SharedCalendarsTest extends OfficeFixture {
         assertThat(expect(207, "bob", "REPORT", anns("default"), DATA).body())
                 .contains("DTSTART:20270104T100000Z")
                 .doesNotContain("dentist", "SUMMARY");
+        assertThat(expect(200, "bob", "GET", anns("default"), "").body())
+                .contains("DTSTART:20270104T100000Z")
+                .doesNotContain("dentist", "SUMMARY");
         String search = DavTexts.query(
                 "<getetag/>",
                 "<c:comp-filter name='VEVENT'><c:prop-filter name='DESCRIPTION'>"

@@ -6,6 +6,7 @@ import io.helidon.webserver.http.ServerResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.zip.GZIPOutputStream;
 import org.posthouse.dav.Dav;
 import org.posthouse.dav.DavRequest;
@@ -35,18 +36,36 @@ final class DavRoute implements MailRoutes {
                 visit.body().readNBytes(Dav.BODY_BYTES_MAX + 1),
                 visit.header(JmapRelay.REQUEST_ID).orElseThrow());
         DavResponse answer = visit.arrival().served().dav().answer(request, visit.user(), visit.store());
+        if (request.method().equals("HEAD")) {
+            long length = length(answer.body());
+            ServerResponse response = begin(visit, answer);
+            response.contentLength(length);
+            response.send(new byte[0]);
+            return;
+        }
         if (answer.streamed()) {
             stream(visit, answer);
             return;
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         answer.body().write(body);
-        ServerResponse response = begin(visit, answer);
-        if (request.method().equals("HEAD")) {
-            response.contentLength(body.size());
-            body.reset();
-        }
-        response.send(body.toByteArray());
+        begin(visit, answer).send(body.toByteArray());
+    }
+
+    private static long length(DavResponse.Body body) throws IOException {
+        LongAdder bytes = new LongAdder();
+        body.write(new OutputStream() {
+            @Override
+            public void write(int octet) {
+                bytes.increment();
+            }
+
+            @Override
+            public void write(byte[] octets, int offset, int length) {
+                bytes.add(length);
+            }
+        });
+        return bytes.sum();
     }
 
     private static ServerResponse begin(MailVisit visit, DavResponse answer) {

@@ -161,9 +161,13 @@ public final class EventTimes {
                 .map(zone -> offsets.computeIfAbsent(new ZoneYear(id, at.getYear()), key -> offsets(zone, key.year))
                         .floorEntry(at))
                 .map(Map.Entry::getValue)
-                .or(() -> Optional.ofNullable(WINDOWS_ZONES.get(id))
-                        .filter(KNOWN_ZONES::contains)
-                        .map(ZoneId::of));
+                .or(() -> ianaName(id).map(ZoneId::of));
+    }
+
+    /// Of a zone that has such a name already, or one of Windows.
+    static Optional<String> ianaName(String id) {
+        return Optional.ofNullable(KNOWN_ZONES.contains(id) ? id : WINDOWS_ZONES.get(id))
+                .filter(KNOWN_ZONES::contains);
     }
 
     /// By the time from which they hold, complete for one year (RFC 5545, 3.6.5); none if the zone is malformed.

@@ -2,10 +2,10 @@ package org.posthouse.calendars.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.mangstadt.vinnie.io.VObjectPropertyValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,20 +15,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.fortuna.ical4j.model.Recur;
 
-/// VTIMEZONEs for IANA names, from ical4j's copy of the database.
+/// VTIMEZONEs for IANA and Windows names, from ical4j's copy of the database.
 public final class TimeZones {
     /// Earlier rules are left out: they would be most of an event's text.
     private static final String SINCE = "20100101";
 
-    private static final Set<String> KNOWN = ZoneId.getAvailableZoneIds();
-
     private TimeZones() {}
 
     public static Optional<VComponent> of(String name) {
-        if (!KNOWN.contains(name)) {
+        Optional<String> iana = EventTimes.ianaName(name);
+        if (iana.isEmpty()) {
             return Optional.empty();
         }
-        try (InputStream in = Recur.class.getResourceAsStream("/zoneinfo/" + name + ".ics")) {
+        try (InputStream in = Recur.class.getResourceAsStream("/zoneinfo/" + iana.get() + ".ics")) {
             return in == null ? Optional.empty() : Optional.of(recent(name, new String(in.readAllBytes(), UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -46,7 +45,7 @@ public final class TimeZones {
                 .skip(over)
                 .anyMatch(each -> each.value("DTSTART").orElseThrow().compareTo(SINCE) < 0);
         VComponent zone = new VComponent("VTIMEZONE");
-        zone.properties().add(new VProperty("TZID", name));
+        zone.properties().add(new VProperty("TZID", VObjectPropertyValues.escape(name)));
         zone.components().addAll(all.subList(covered ? over : Math.max(0, over - 1), all.size()));
         return zone;
     }

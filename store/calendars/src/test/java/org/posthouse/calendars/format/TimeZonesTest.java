@@ -35,6 +35,14 @@ class TimeZonesTest {
     }
 
     @Test
+    void aWindowsNameKeepsItsSpelling() {
+        VComponent zone = TimeZones.of("W. Europe Standard Time").orElseThrow();
+        assertThat(zone.value("TZID")).contains("W. Europe Standard Time");
+        assertThat(zone.text()).contains("TZOFFSETTO:+0100", "TZOFFSETTO:+0200");
+        assertThat(TimeZones.of("Eastern Standard Time").orElseThrow().text()).contains("TZOFFSETTO:-0400");
+    }
+
+    @Test
     void onlyKnownNamesHaveOneAndOldRulesAreLeftOut() {
         assertThat(TimeZones.of("../zoneinfo/UTC")).isEmpty();
         assertThat(TimeZones.of("Europe/Berlin").orElseThrow().components()).hasSize(2);
