@@ -7,6 +7,7 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>dav</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailauth</artifactId></dependency>

@@ -2,11 +2,13 @@
 // The list of calendars in the sidebar, and the dialog for one of them.
 import {html, render} from 'lit-html';
 import {repeat} from 'lit-html/directives/repeat.js';
+import {download, importFile} from '../collection-files.js';
 import {confirmed, dialog, form} from '../dialogs.js';
-import {h} from '../dom.js';
+import {h, icon} from '../dom.js';
+import {quietly} from '../push.js';
 import {optional, picture} from '../templates.js';
 import {t} from '../words.js';
-import {COLOURS, account, calendars, hide, home, isHidden, titleOf} from './calendars.js';
+import {COLOURS, account, calendars, hide, home, isHidden, loadCalendars, titleOf} from './calendars.js';
 import {dav, escaped, patch, xml} from './dav.js';
 import {thenReload} from './events.js';
 import {textField} from './fields.js';
@@ -35,6 +37,18 @@ function save(calendar, {name, colour}) {
     : dav('MKCALENDAR', `${home()}${crypto.randomUUID()}/`, xml('c:mkcalendar', `<d:set><d:prop>${changes}</d:prop></d:set>`)));
 }
 
+/** @type {(calendar: Calendar, close: () => void) => unknown} */
+function fileButtons(calendar, close) {
+  const name = decodeURIComponent(calendar.href.split('/').at(-2) ?? '');
+  const take = () => {
+    close();
+    return importFile('calendar', titleOf(calendar), `name=${encodeURIComponent(name)}`, () => quietly(loadCalendars()));
+  };
+  return h('div.calendar-files',
+    !calendar.isShared && h('button', {type: 'button', onclick: take}, icon('up'), t('import')),
+    h('button', {type: 'button', onclick: () => download(calendar.href)}, icon('download'), t('download')));
+}
+
 /** @param {Calendar} [calendar] */
 async function editCalendar(calendar) {
   const palette = Object.entries(COLOURS).map(([name, colour]) => [t(`calendar.colour.${name}`), colour]);
@@ -51,6 +65,7 @@ async function editCalendar(calendar) {
       {required: true, autofocus: true, maxlength: 200, pattern: '.*\\S.*'}),
     h('fieldset.calendar-colours', {'aria-label': t('calendar.colour')}, palette.map(([label, value]) => h('input',
       {type: 'radio', name: 'colour', value, checked: value === chosen, title: label, 'aria-label': label, style: `--colour: ${value}`}))),
+    calendar && fileButtons(calendar, close),
     // Enter presses the first button.
     h('div.buttons.calendar-reversed', h('button.primary', t(calendar ? 'save' : 'create')),
       calendar && !calendar.isShared && account.schedules && h('button', {value: 'share'}, t('calendar.share')),

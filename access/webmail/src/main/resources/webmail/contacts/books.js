@@ -1,9 +1,11 @@
 // @ts-check
 // The reader's address books, and changes to them and their cards.
 import '../rest.js';
+import {download, importFile} from '../collection-files.js';
 import {buttons, confirmed, dialog, form} from '../dialogs.js';
 import {field, h} from '../dom.js';
 import {Refusal, call, ownAccount} from '../jmap.js';
+import {menu} from '../list-menus.js';
 import {goInSection} from '../sections.js';
 import {t} from '../words.js';
 
@@ -51,6 +53,16 @@ export function nameBook(book) {
     },
     field(t('name'), h('input', {name: 'name', value: book?.name, required: true, maxlength: 80, pattern: '.*\\S.*'})),
     buttons(close, t('save'))));
+}
+
+/** @param {Book} book */
+export async function bookMenu({id, name}) {
+  const query = `id=${encodeURIComponent(id)}`;
+  const act = await menu(name, [
+    ['up', t('import'), () => importFile('contacts', name, query, () => contactEvents.dispatchEvent(new Event('change')))],
+    ['download', t('download'), () => download(`/jmap/contacts-file?${query}`)],
+  ]);
+  await act?.();
 }
 
 /** @param {Book} book */

@@ -8,7 +8,7 @@ import {quietly} from '../push.js';
 import {link, route} from '../route.js';
 import {goInSection, sectionKeys} from '../sections.js';
 import {t} from '../words.js';
-import {books, contactEvents, deleteBook, loadBooks, nameBook} from './books.js';
+import {bookMenu, books, contactEvents, deleteBook, loadBooks, nameBook} from './books.js';
 import {DIRECTORY, contactAccounts, contactsOffered} from './cards.js';
 import {actions, details, showCard} from './details.js';
 import {editContact} from './editor.js';
@@ -102,7 +102,10 @@ async function drawAll() {
   fill(bookTools,
     chosen && iconButton('write', t('contacts.renameBook'), {onclick: () => nameBook(current())}),
     chosen && !chosen.isDefault
-      && iconButton('trash', t('contacts.deleteBook'), {onclick: () => deleteBook(current())}));
+      && iconButton('trash', t('contacts.deleteBook'), {onclick: () => deleteBook(current())}),
+    // With all contacts in view, and one address book, there is no doubt which is meant.
+    (chosen || (!book && books.length === 1))
+      && iconButton('more', t('contacts.bookMenu'), {onclick: () => bookMenu(current() ?? books[0])}));
   if (document.activeElement !== search) search.value = q;
   const closed = !card && panes.dataset.card;
   panes.dataset.card = card;

@@ -34,6 +34,7 @@ import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.protocol.WebType;
 import org.posthouse.webmail.AccountApi;
+import org.posthouse.webmail.CollectionRoutes;
 import org.posthouse.webmail.HtmlRoutes;
 import org.posthouse.webmail.ImageFetcher;
 import org.posthouse.webmail.JmapService;
@@ -78,6 +79,7 @@ final class NodeHttp implements LinkService {
     private List<MailRoutes> mailRoutes() {
         return List.of(
                 new HtmlRoutes(access::signingKey, new ImageFetcher(new DnsClient(this::nameServers, QUERY_MAX))),
+                new CollectionRoutes(node::image, InstantSource.system()),
                 new RuleRoutes(access.webmail(), () -> node.image().featureLevel(), InstantSource.system()));
     }
 

@@ -245,9 +245,10 @@ public final class WebFixture implements AutoCloseable {
             }
         };
         var rules = new RuleRoutes(cluster.access.webmail(), () -> featureLevel, InstantSource.system());
-        JmapService jmap = new JmapService(
-                servers, cluster.access.webmail(), () -> Stream.concat(Stream.of(rules), more.apply(cluster).stream())
-                        .toList());
+        var collections = new CollectionRoutes(cluster::image, InstantSource.system());
+        JmapService jmap = new JmapService(servers, cluster.access.webmail(), () -> Stream.concat(
+                        Stream.of(rules, collections), more.apply(cluster).stream())
+                .toList());
         LinkServices services = new LinkServices();
         services.register(
                 DirectoryService.VERIFY,

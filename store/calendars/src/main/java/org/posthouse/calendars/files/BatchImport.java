@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
@@ -39,12 +40,13 @@ public final class BatchImport {
     private static final RecordKind<String> TARGETS =
             RecordKind.ofUser("dav/import/target/", RecordCodec.TEXT, RecordLifetime.STORE);
 
-    /// The fingerprint and the ETag of what was imported, by collection and hash of the UID.
+    /// The fingerprint, the [#mark] and the ETag of what was imported, by collection and hash of the UID.
     private static final RecordKind<String> IMPORTED =
             RecordKind.ofUser("dav/import/item/", RecordCodec.TEXT, RecordLifetime.STORE);
 
     private final UserCollections collections;
     private final ImportBatch batch;
+    private final String request;
     private final List<Consumer<CollectionChange>> steps = new ArrayList<>();
     private final CollectionId id;
     private final Optional<StoredCollection> existing;
@@ -54,9 +56,10 @@ public final class BatchImport {
     /// @param fault why there is no item
     private record Checked(Optional<StoredItem> item, String fault) {}
 
-    private BatchImport(UserCollections collections, ImportBatch batch, long quotaBytes) {
+    private BatchImport(UserCollections collections, ImportBatch batch, String request, long quotaBytes) {
         this.collections = collections;
         this.batch = batch;
+        this.request = request;
         this.id = target();
         this.existing = collections.find(id);
         this.settings = settings();
@@ -65,13 +68,19 @@ public final class BatchImport {
 
     /// @throws StoreException if the store cannot answer now
     public static Result run(MailStore store, DirectoryImage.User user, ImportBatch batch, InstantSource clock) {
+        return run(store, user, batch, "", clock);
+    }
+
+    /// @param request if not `""`, a repeat with the same one has the outcomes of the first attempt
+    static Result run(
+            MailStore store, DirectoryImage.User user, ImportBatch batch, String request, InstantSource clock) {
         UserCollections collections = UserCollections.open(store, user.address(), clock);
         long quotaBytes = user.quotaBytes();
         Instant now = clock.instant();
         List<Checked> items = batch.items().stream()
                 .map(text -> check(batch.collection().type(), text, now))
                 .toList();
-        BatchImport trial = new BatchImport(collections, batch, quotaBytes);
+        BatchImport trial = new BatchImport(collections, batch, request, quotaBytes);
         AtomicReference<Result> result = new AtomicReference<>(trial.decide(items));
         if (batch.dryRun() || trial.steps.isEmpty()) {
             collections.confirm();
@@ -79,7 +88,7 @@ public final class BatchImport {
         }
         try {
             int _ = collections.change(UUID.randomUUID().toString(), change -> {
-                BatchImport locked = new BatchImport(collections, batch, quotaBytes);
+                BatchImport locked = new BatchImport(collections, batch, request, quotaBytes);
                 result.set(locked.decide(items));
                 locked.steps.forEach(step -> step.accept(change));
                 return 0;
@@ -190,7 +199,13 @@ public final class BatchImport {
         if (old.isEmpty()
                 ? before.isPresent() && !batch.again()
                 : before.map(memo -> memo.startsWith(fingerprint)).orElse(true)) {
-            return new Verdict(Outcome.KNOWN, "");
+            return new Verdict(
+                    Stream.of(Outcome.ADDED, Outcome.UPDATED)
+                            .filter(earlier ->
+                                    !request.isEmpty() && before.orElse("").contains(mark(earlier)))
+                            .findFirst()
+                            .orElse(Outcome.KNOWN),
+                    "");
         }
         if (old.isPresent() && !untouched(old.get(), before)) {
             return new Verdict(Outcome.EDITED, "");
@@ -204,12 +219,19 @@ public final class BatchImport {
             return new Verdict(Outcome.REFUSED, "the mailbox is full; see 'posthouse user quota'");
         }
         freeBytes -= bytes;
+        Outcome outcome = old.isEmpty() ? Outcome.ADDED : Outcome.UPDATED;
         steps.add(change -> {
             change.put(id, name.orElse(hash + CollectionWriter.ending(id.type())), item);
             change.write(IMPORTED.putting(
-                    id.key() + hash, fingerprint + " " + item.summary().etag()));
+                    id.key() + hash,
+                    fingerprint + mark(outcome) + item.summary().etag()));
         });
-        return new Verdict(old.isEmpty() ? Outcome.ADDED : Outcome.UPDATED, "");
+        return new Verdict(outcome, "");
+    }
+
+    /// Says which request has stored an item. Nodes that do not know it read only what is before and behind it.
+    private String mark(Outcome outcome) {
+        return request.isEmpty() ? " " : " " + outcome + ":" + StoredItem.hash(request) + " ";
     }
 
     private boolean remove(String uid) {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 
 /// Reads the dates of one table. Whether `4/12/1985` is in April follows from its other dates.
 public final class TableDates {
+    static final String AMBIGUOUS = "day and month cannot be told apart; import again with --dates dmy or --dates mdy";
+
     private static final Pattern NONE = Pattern.compile("0+[-./]0+[-./]0+|1[./]1[./]4501");
     private static final Pattern TIME = Pattern.compile("[T ]\\d\\d?:\\d\\d.*");
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})([-./ ]) ?(\\d\\d?)[-./ ] ?(\\d{1,4})");
@@ -93,8 +95,7 @@ public final class TableDates {
                                 || date.group(2).equals(".")
                                 || first == second
                                 || Math.max(first, second) > 12))
-                .orElseThrow(() -> new DateTimeException(
-                        "day and month cannot be told apart; import again with --dates dmy or --dates mdy"));
+                .orElseThrow(() -> new DateTimeException(AMBIGUOUS));
         return order == Order.DMY ? date(date.group(4), second, first) : date(date.group(4), first, second);
     }
 
