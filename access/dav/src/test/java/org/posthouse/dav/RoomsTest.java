@@ -249,10 +249,7 @@ class RoomsTest extends OfficeFixture {
     @Test
     void aRoomIsAskedOnceTheClientLeavesThatToTheServer() {
         book("first", AT_TEN);
-        put(
-                "ann",
-                "clash",
-                AT_TEN + "|ORGANIZER:mailto:ann@o|ATTENDEE;SCHEDULE-AGENT=CLIENT;PARTSTAT=ACCEPTED:mailto:room@o");
+        put("ann", "clash", AT_TEN + ROOM.replace("ATTENDEE:", "ATTENDEE;SCHEDULE-AGENT=CLIENT;PARTSTAT=ACCEPTED:"));
         assertThat(book("clash", AT_TEN)).containsExactly("DECLINED");
     }
 }
