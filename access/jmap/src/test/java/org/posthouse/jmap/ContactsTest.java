@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -69,6 +70,10 @@ class ContactsTest {
 
     /// At a new owner.
     private static User at(String address) {
+        return FIXTURE.user(address, engine(DirectoryImage.EMPTY, Long.MAX_VALUE));
+    }
+
+    private static Jmap engine(DirectoryImage people, long indexBytesMax) {
         Writing writing = new Writing(null, InstantSource.system());
         Jmap jmap = FIXTURE.engine(new Jmap.Extension() {
             @Override
@@ -87,8 +92,8 @@ class ContactsTest {
             }
         });
         jmap.add(new JmapContacts(
-                writing.blobs(), () -> DirectoryImage.EMPTY, () -> true, () -> true, InstantSource.system()));
-        return FIXTURE.user(address, jmap);
+                writing.blobs(), () -> people, () -> true, () -> true, InstantSource.system(), indexBytesMax));
+        return jmap;
     }
 
     private UserCollections collections() {
@@ -224,7 +229,8 @@ class ContactsTest {
     void givesBackWhatWasCreated() {
         String properties = """
                 uid: 'urn:uuid:1', kind: 'individual', language: 'de', keywords: {'a,b': true},
-                name: {isOrdered: true, components: [{kind: 'given', value: 'Ana', phonetic: 'ah-na'},
+                name: {isOrdered: true, phoneticSystem: 'ipa',
+                  components: [{kind: 'given', value: 'Ana', phonetic: 'ah-na'},
                   {kind: 'separator', value: '; '},
                   {kind: 'surname', value: 'Paz'}, {kind: 'surname2', value: 'Ruiz'}]},
                 addresses: {h: {isOrdered: true, full: 'One\\nTwo "2"', countryCode: 'US', contexts: {private: true},
@@ -344,6 +350,12 @@ class ContactsTest {
     }
 
     @Test
+    void anEditInventsNoTypeForAPhoto() {
+        update(put("a.vcf", card("u", "FN:A|PHOTO;ENCODING=b;PROP-ID=p:" + PNG)), "{'media/p/pref': 2}");
+        assertThat(text("a.vcf")).contains("PHOTO;ENCODING=b;PROP-ID=p;PREF=2:" + PNG);
+    }
+
+    @Test
     void aMovedCardKeepsItsIdAndLeavesItsOldPath() {
         for (String name : List.of("a.vcf", "x".repeat(400))) {
             String id = put(name, card(name, "FN:A"));
@@ -458,6 +470,67 @@ class ContactsTest {
                 .containsExactlyInAnyOrderElementsOf(query("{}"))
                 .hasSize(150);
         assertThat(at(ann.address()).request("r", calls)).isEqualTo(answer);
+    }
+
+    @Test
+    void aCallThatHasStoredCardsIsNotRefused() {
+        String calls = "[['ContactCard/set', " + creations(0, 1) + ", 'a']]";
+        AtomicInteger entries = new AtomicInteger();
+        User refused = ann.through(new ForwardingStore(FIXTURE.store()) {
+            @Override
+            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                if (action instanceof Action.Remember && entries.incrementAndGet() > 1) {
+                    throw new StoreException(StoreException.Kind.OVERLOADED, "too many changes");
+                }
+                return super.execute(command, action, deadline);
+            }
+        });
+        assertThatThrownBy(() -> refused.request("r", calls))
+                .isInstanceOfSatisfying(
+                        StoreException.class, e -> assertThat(e.kind()).isEqualTo(StoreException.Kind.UNKNOWN));
+        assertThat(ann.request("r", calls).at("/0/1/created").findValuesAsText("id"))
+                .isEqualTo(query("{}"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aLaterCallFindsACardByItsCreationId() {
+        String calls = "[['ContactCard/set', " + creations(0, 1) + ", 'a'], ['ContactCard/get', {ids: ['#c0']}, 'b']]";
+        assertThat(ann.request("r", calls).at("/1/1/list")).hasSize(1);
+        assertThat(at(ann.address()).request("r", calls).at("/1/1/list")).hasSize(1);
+    }
+
+    @Test
+    void anIndexKeepsToItsMemory() {
+        User cramped = FIXTURE.user(ann.address(), engine(DirectoryImage.EMPTY, 2_000));
+        String small = put("a.vcf", card("a", "FN:A"));
+        assertThat(cramped.call("ContactCard/query", "{}").get("ids")).hasSize(1);
+        String large = put("b.vcf", card("b", "FN:B|NOTE:" + "x".repeat(2_000)));
+        assertThat(cramped.error("ContactCard/query", "{}")).isEqualTo("serverFail");
+        update(large, "{notes: null}");
+        assertThat(cramped.call("ContactCard/query", "{sort: [{property: 'name'}]}")
+                        .get("ids"))
+                .isEqualTo(json("['%s', '%s']", small, large));
+    }
+
+    @Test
+    void theDirectoryHasOnlyTheUsersDomain() {
+        String stranger = ann.address().replace("@", "@not-");
+        TreeMap<String, DirectoryImage.User> users = new TreeMap<>();
+        List.of(ann.address(), stranger)
+                .forEach(each -> users.put(each, new DirectoryImage.User(each, "", "vs1", true, 0)));
+        Jmap jmap = engine(DirectoryImage.EMPTY.users(users), Long.MAX_VALUE);
+        String ids = "[]";
+        for (String address : users.keySet()) {
+            JsonNode answers = FIXTURE.user(address, jmap).request("r", """
+                    [['ContactCard/query', {accountId: 'directory'}, 'a'],
+                     ['ContactCard/get', {accountId: 'directory'}, 'b'],
+                     ['ContactCard/get', {accountId: 'directory', ids: %s}, 'c']]""".formatted(ids));
+            assertThat(answers.at("/1/1/list").findValuesAsText("address")).containsExactly(address);
+            assertThat(answers.at("/0/1/ids")).containsExactly(answers.at("/1/1/list/0/id"));
+            assertThat(answers.at("/2/1/list")).isEqualTo(json("[]"));
+            ids = answers.at("/0/1/ids").toString();
+        }
     }
 
     /// Prints figures: `-Dcards=100000`.

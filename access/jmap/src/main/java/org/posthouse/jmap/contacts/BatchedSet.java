@@ -41,6 +41,8 @@ final class BatchedSet {
     private final Supplier<String> state;
     private final Records<Progress> records;
     private final String key;
+    /// Whether a batch of this call is stored.
+    private boolean begun;
 
     /// @param done how many creations, updates and destructions have their answer
     record Progress(long millis, int done, ObjectNode answer) {}
@@ -93,6 +95,17 @@ final class BatchedSet {
         set.create().forEach((id, json) -> steps.add(new Step(Phase.CREATE, id, json)));
         set.update().forEach((id, json) -> steps.add(new Step(Phase.UPDATE, id, json)));
         set.destroy().forEach(id -> steps.add(new Step(Phase.DESTROY, id, Jmap.object())));
+        try {
+            return once(set, steps, edits);
+        } catch (StoreException e) {
+            // A refusal would say that nothing has changed, and the client would send the call again as a new one.
+            throw begun && e.kind() != StoreException.Kind.NOT_OPEN
+                    ? new StoreException(StoreException.Kind.UNKNOWN, e.getMessage(), e)
+                    : e;
+        }
+    }
+
+    private ObjectNode once(StandardSet set, List<Step> steps, Edits edits) throws IOException {
         return call.journal().once(call, memos -> {
             account.changed();
             long now = account.contacts.clock.millis();
@@ -102,8 +115,10 @@ final class BatchedSet {
                             0,
                             SetAnswer.begin(account.mail, set.ifInState(), state.get())
                                     .json()));
+            begun = progress.done > 0;
             while (progress.done < steps.size()) {
                 progress = next(progress, steps, edits);
+                begun = true;
             }
             records.entries("")
                     .filter(each -> now - each.getValue().millis > PROGRESS_KEPT.toMillis())

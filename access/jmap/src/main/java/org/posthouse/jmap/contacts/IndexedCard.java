@@ -32,6 +32,8 @@ final class IndexedCard {
             "other");
 
     private static final int FIELD_CHARS_MAX = 2_000;
+    /// A Korean syllable becomes three characters, but some ligatures become eighteen.
+    private static final int FOLDED_CHARS_MAX = 3 * FIELD_CHARS_MAX;
     private static final Pattern MARKS = Pattern.compile("\\p{InCombiningDiacriticalMarks}");
 
     final String id;
@@ -118,10 +120,23 @@ final class IndexedCard {
         if (text.isEmpty()) {
             return "";
         }
-        String cut = text.substring(0, Math.min(text.length(), FIELD_CHARS_MAX));
-        return MARKS.matcher(Normalizer.normalize(cut, Normalizer.Form.NFKD))
-                .replaceAll("")
-                .toUpperCase(Locale.ROOT);
+        String plain = MARKS.matcher(Normalizer.normalize(cut(text, FIELD_CHARS_MAX), Normalizer.Form.NFKD))
+                .replaceAll("");
+        return cut(plain.toUpperCase(Locale.ROOT), FOLDED_CHARS_MAX);
+    }
+
+    private static String cut(String text, int max) {
+        return text.substring(0, Math.min(text.length(), max));
+    }
+
+    /// About how much memory it takes.
+    long bytes() {
+        return 200
+                + Stream.of(Stream.of(id, uid, kind), Stream.of(texts), members.stream())
+                        .flatMap(strings -> strings)
+                        .filter(text -> !text.isEmpty())
+                        .mapToLong(text -> 40 + (text.chars().allMatch(c -> c < 256) ? 1L : 2L) * text.length())
+                        .sum();
     }
 
     /// @param field its place among the [#FIELDS]

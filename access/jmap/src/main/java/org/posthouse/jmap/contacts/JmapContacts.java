@@ -32,7 +32,7 @@ public final class JmapContacts {
 
     final Blobs blobs;
     final InstantSource clock;
-    final CardIndexes indexes = new CardIndexes();
+    final CardIndexes indexes;
 
     private final Supplier<DirectoryImage> people;
     private final BooleanSupplier listsPeople;
@@ -41,12 +41,15 @@ public final class JmapContacts {
 
     /// @param listsPeople whether the directory is offered
     /// @param available whether all nodes know address books
+    /// @param indexBytesMax the memory that queries may take for one account
     public JmapContacts(
             Blobs blobs,
             Supplier<DirectoryImage> people,
             BooleanSupplier listsPeople,
             BooleanSupplier available,
-            InstantSource clock) {
+            InstantSource clock,
+            long indexBytesMax) {
+        this.indexes = new CardIndexes(indexBytesMax);
         this.blobs = blobs;
         this.people = people;
         this.listsPeople = listsPeople;
@@ -60,7 +63,8 @@ public final class JmapContacts {
                 () -> image.get().directory(),
                 () -> !image.get().settings().get(MailSettings.DIRECTORY_SEARCH).equals("off"),
                 () -> image.get().featureLevel() >= ClusterImage.CALENDARS_LEVEL,
-                InstantSource.system());
+                InstantSource.system(),
+                Runtime.getRuntime().maxMemory() / 4);
     }
 
     public Map<String, JmapMethod> methods() {

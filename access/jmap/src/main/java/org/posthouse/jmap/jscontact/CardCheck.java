@@ -8,7 +8,8 @@ import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.methods.StandardSet;
 
-/// Checks the types in what a client has changed (RFC 9553 section 2). Unknown properties are kept (section 1.7.4).
+/// Checks what the conversion relies on, in a client's change or in JSPROP; [CardSchema] has the rest of RFC 9553.
+/// Unknown properties are kept (section 1.7.4).
 public final class CardCheck {
     private static final List<String> TEXTS =
             List.of("@type", "version", "uid", "kind", "language", "prodId", "created", "updated");
@@ -67,7 +68,7 @@ public final class CardCheck {
         switch (name) {
             case "@type" -> require(value.asText().equals("Card"), name, "must be Card");
             case "version" -> require(value.asText().matches("[12]\\.0"), name, "must be 1.0 or 2.0");
-            case "kind" -> require(value.asText().matches("[\\w.:-]+"), name, "must be a word such as individual");
+            case "kind" -> require(CardSchema.allows(CardSchema.KINDS, value.asText()), name, "is not a kind of card");
             case "created", "updated" ->
                 require(
                         CardDates.valid(Jmap.object().set("utc", value)),

@@ -6,10 +6,13 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.Month;
+import java.time.Year;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.posthouse.calendars.format.VProperty;
@@ -24,7 +27,27 @@ final class CardDates {
     private static final Pattern TIMESTAMP = Pattern.compile(
             "(\\d{4})-?(\\d\\d)-?(\\d\\d)T(\\d\\d):?(\\d\\d):?(\\d\\d)(?:[.,]\\d+)?(Z|[-+]\\d\\d(?::?\\d\\d)?)");
 
+    private static final Pattern UTC = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
+    private static final Pattern WHOLE_HOURS = Pattern.compile("([-+]\\d\\d)(?::?00)?");
+    private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
+
     private CardDates() {}
+
+    /// Zeros in the fraction are allowed, since JavaScript writes them.
+    static boolean isUtc(String text) {
+        return UTC.matcher(text).matches() && utc(text).isPresent();
+    }
+
+    /// The name of a time zone, also for an offset of whole hours (RFC 9555 section 2.8.2).
+    static Optional<String> zone(String written) {
+        Matcher offset = WHOLE_HOURS.matcher(written);
+        String name = written;
+        if (offset.matches()) {
+            int hours = Integer.parseInt(offset.group(1));
+            name = hours == 0 ? "Etc/UTC" : "Etc/GMT" + (hours < 0 ? "+" : "-") + Math.abs(hours);
+        }
+        return Optional.of(name).filter(ZONES::contains);
+    }
 
     static Optional<String> utc(String written) {
         Matcher parts = TIMESTAMP.matcher(written.strip());
@@ -67,13 +90,14 @@ final class CardDates {
 
     static boolean valid(JsonNode date) {
         if (date.has("utc")) {
-            return utc(date.get("utc").asText()).isPresent()
-                    && date.get("utc").asText().matches("\\d{4}-.*:.*Z");
+            return isUtc(date.get("utc").asText());
         }
         int month = date.path("month").asInt(1);
         return within(date.path("year"), 9999)
                 && within(date.path("month"), 12)
-                && within(date.path("day"), Month.of(month).maxLength())
+                && within(
+                        date.path("day"),
+                        Month.of(month).length(Year.isLeap(date.path("year").asInt(2000))))
                 && (date.has("day") ? date.has("month") : date.has("year"));
     }
 

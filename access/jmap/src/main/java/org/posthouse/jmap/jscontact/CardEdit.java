@@ -65,6 +65,7 @@ public final class CardEdit {
     /// @throws SetError `invalidProperties`
     public static String apply(JsContact old, ObjectNode wanted) {
         CardCheck.check(old.json(), wanted);
+        CardSchema.check(old.json(), wanted);
         CardCheck.require(same(old.json().path("uid"), wanted.path("uid")), "uid", "cannot be changed");
         CardEdit edit = new CardEdit(old, wanted);
         edit.scalars();
@@ -76,8 +77,15 @@ public final class CardEdit {
         old.extensions.forEach(edit::remove);
         String text = edit.text();
         List<VProperty> extensions = ExtensionLines.missing(wanted, new JsContact(text, old.isUid).json());
+        if (extensions.isEmpty()) {
+            return text;
+        }
         edit.added.addAll(extensions);
-        return extensions.isEmpty() ? text : edit.text();
+        text = edit.text();
+        if (new JsContact(text, old.isUid).extensions.size() < extensions.size()) {
+            throw SetError.invalid(List.of(), "a property is nested too deep, or vCardProps has an invalid JSPROP");
+        }
+        return text;
     }
 
     private void remove(VProperty line) {
@@ -166,13 +174,39 @@ public final class CardEdit {
                             : String.join(
                                     ",", types.stream().map(CardSyntax::quote).toList()));
         }
-        String value = sameValue ? source.value() : to.value();
+        String value = sameValue ? source.value() : mergedFields(source, from, to);
+        if (!sameValue && CardSyntax.types(source).contains("base64")) {
+            parameters.compute("TYPE", (_, _) -> to.parameters().get("TYPE"));
+        }
         String noYear = source.parameters().get(CardDates.OMIT_YEAR);
         if (noYear != null && noYear.matches("\\d{4}") && value.matches("--\\d{4}")) {
             parameters.put(CardDates.OMIT_YEAR, noYear);
             value = noYear + value.substring(1, 4) + "-" + value.substring(4);
         }
         return new VProperty(source.group(), to.name(), parameters, value);
+    }
+
+    /// The fields of a name or address that did not change stay as they were written, such as `Oak St, Rear`.
+    private static String mergedFields(VProperty source, VProperty from, VProperty to) {
+        if (!(to.name().equals("N") || to.name().equals("ADR"))
+                || to.parameters().containsKey("JSCOMPS")) {
+            return to.value();
+        }
+        List<String> written = CardSyntax.split(source.value(), ';');
+        List<String> old = CardSyntax.split(from.value(), ';');
+        List<String> fields = CardSyntax.split(to.value(), ';');
+        // The newer fields repeat older ones, and so cannot be kept one by one.
+        int classic = to.name().equals("N") ? 5 : 7;
+        for (int at = 0;
+                old.size() == classic && fields.size() == classic && at < Math.min(written.size(), fields.size());
+                at++) {
+            if (!old.get(at).isEmpty()
+                    && old.get(at).equals(fields.get(at))
+                    && !written.get(at).endsWith("\\")) {
+                fields.set(at, written.get(at));
+            }
+        }
+        return String.join(";", fields);
     }
 
     private static String pref(VProperty line) {
@@ -247,9 +281,8 @@ public final class CardEdit {
                     .propertyStream()
                     .map(Map.Entry::getKey)
                     .toList();
-            write(
-                    "/keywords",
-                    words.isEmpty() ? List.of() : List.of(new VProperty("CATEGORIES", CardSyntax.join(words, ","))));
+            VProperty line = old.source("/keywords").orElseGet(() -> new VProperty("CATEGORIES", ""));
+            write("/keywords", words.isEmpty() ? List.of() : List.of(line.withValue(CardSyntax.join(words, ","))));
         }
         members(
                 "/members",
@@ -272,8 +305,16 @@ public final class CardEdit {
     private void members(String set, BiFunction<String, JsonNode, VProperty> writer) {
         for (String key : keys(set)) {
             JsonNode to = after.at(set).path(key);
-            if (!same(before.at(set).path(key), to)) {
-                write(set + "/" + key, to.isMissingNode() ? List.of() : List.of(writer.apply(key, to)));
+            JsonNode from = before.at(set).path(key);
+            if (to.isMissingNode()) {
+                write(set + "/" + key, List.of());
+            } else if (!same(from, to)) {
+                VProperty fresh = writer.apply(key, to);
+                write(
+                        set + "/" + key,
+                        List.of(old.source(set + "/" + key)
+                                .map(source -> merged(source, writer.apply(key, from), fresh))
+                                .orElse(fresh)));
             }
         }
     }
@@ -306,6 +347,10 @@ public final class CardEdit {
                                 ",",
                                 texts(each.getValue()).map(CardSyntax::quote).toList())));
         parameters.remove("GROUP");
+        String type = property.get(2).asText();
+        if (!type.equals("unknown") && !type.equals("text")) {
+            parameters.put("VALUE", CardSyntax.quote(type));
+        }
         CardCheck.require(
                 !STRUCTURE.contains(name)
                         && !parameters
@@ -316,7 +361,7 @@ public final class CardEdit {
                                 .allMatch(CardEntries.NAME.asMatchPredicate()),
                 "vCardProps",
                 "has a property that cannot be stored");
-        boolean asWritten = !property.get(2).asText().equals("text");
+        boolean asWritten = !type.equals("text");
         List<String> values = property.valueStream()
                 .skip(3)
                 .map(value -> String.join(

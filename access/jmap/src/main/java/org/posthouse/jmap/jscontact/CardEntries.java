@@ -3,6 +3,7 @@ package org.posthouse.jmap.jscontact;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.posthouse.calendars.format.VProperty;
 import org.posthouse.jmap.Jmap;
 
@@ -40,17 +42,6 @@ final class CardEntries {
             "voice",
             "voice"));
 
-    /// Parameters that are an entry's properties as they are.
-    private static final Map<String, Map<String, String>> PLAIN = Map.of(
-            "/addresses",
-                    new TreeMap<>(Map.of("LABEL", "full", "CC", "countryCode", "GEO", "coordinates", "TZ", "timeZone")),
-            "/onlineServices", new TreeMap<>(Map.of("SERVICE-TYPE", "service", "USERNAME", "user")),
-            "/media", Map.of("MEDIATYPE", "mediaType"),
-            "/links", Map.of("MEDIATYPE", "mediaType"),
-            "/calendars", Map.of("MEDIATYPE", "mediaType"),
-            "/cryptoKeys", Map.of("MEDIATYPE", "mediaType"),
-            "/directories", Map.of("MEDIATYPE", "mediaType"));
-
     /// They say how a value is written, and go when it changes.
     static final Set<String> OF_VALUE = Set.of("VALUE", "ENCODING", "CHARSET", "JSCOMPS", CardDates.OMIT_YEAR);
 
@@ -62,13 +53,28 @@ final class CardEntries {
     /// Empty if the value is blank or cannot be converted.
     static Optional<ObjectNode> read(EntryKind kind, VProperty property) {
         ObjectNode entry = Jmap.object();
-        Map<String, String> plain = PLAIN.getOrDefault(kind.map(), Map.of());
-        plain.forEach((name, key) -> CardSyntax.parameter(property, name)
-                .ifPresent(value -> entry.put(key, name.equals("LABEL") ? value.replace("\\n", "\n") : value)));
         List<String> types = CardSyntax.types(property);
         readValue(kind, property, types, entry);
-        if (entry.isEmpty() || (!entry.has(kind.valueName()) && kind.binary())) {
+        boolean hasValue = !entry.isEmpty();
+        Set<String> converted = new HashSet<>();
+        for (EntryParameter parameter : EntryParameter.of(kind)) {
+            if (!entry.at(parameter.pointer()).isTextual() && parameter.read(property, entry)) {
+                converted.add(parameter.name());
+            }
+        }
+        if (!(hasValue || entry.has("user") || (kind.property().equals("ADR") && !entry.isEmpty()))
+                || property.parameters().containsKey("PHONETIC")) {
             return Optional.empty();
+        }
+        if (kind.property().equals("ORG")) {
+            List<JsonNode> sorted = nameAndUnits(entry);
+            List<String> sortAs = CardSyntax.sortAs(property);
+            for (int at = 0; at < Math.min(sorted.size(), sortAs.size()); at++) {
+                if (!sortAs.get(at).isBlank()) {
+                    ((ObjectNode) sorted.get(at)).put("sortAs", sortAs.get(at));
+                    converted.add("SORT-AS");
+                }
+            }
         }
         if (!kind.kind().isEmpty()) {
             entry.put("kind", kind.kind());
@@ -76,18 +82,22 @@ final class CardEntries {
             entry.put("vCardName", "impp");
         }
         for (String type : kind.hasContexts() ? types : List.<String>of()) {
-            if (CONTEXTS.containsKey(type)) {
+            if (type.equals("home")
+                    || type.equals("work")
+                    || (kind.property().equals("ADR") && CONTEXTS.containsKey(type))) {
                 entry.withObjectProperty("contexts").put(CONTEXTS.get(type), true);
             } else if (kind.property().equals("TEL") && FEATURES.containsKey(type)) {
                 entry.withObjectProperty("features").put(FEATURES.get(type), true);
             }
         }
         String pref = property.parameters().getOrDefault("PREF", types.contains("pref") ? "1" : "");
-        if (kind.hasContexts() && PREF.matcher(pref).matches()) {
+        if (kind.hasContexts()
+                && !kind.property().equals("ORG")
+                && PREF.matcher(pref).matches()) {
             entry.put("pref", Integer.parseInt(pref));
         }
         for (String name : property.parameters().keySet()) {
-            if (foreign(name) && !plain.containsKey(name)) {
+            if (foreign(name) && !converted.contains(name)) {
                 entry.withObjectProperty("vCardParams")
                         .put(
                                 name.toLowerCase(Locale.ROOT),
@@ -95,6 +105,11 @@ final class CardEntries {
             }
         }
         return Optional.of(entry);
+    }
+
+    private static List<JsonNode> nameAndUnits(JsonNode organization) {
+        return Stream.concat(Stream.of(organization), organization.path("units").valueStream())
+                .toList();
     }
 
     private static boolean foreign(String parameter) {
@@ -121,7 +136,7 @@ final class CardEntries {
                 if (text.isBlank()) {
                     return;
                 }
-                if (kind.binary() && property.parameters().containsKey("ENCODING")) {
+                if (kind.binary() && (property.parameters().containsKey("ENCODING") || types.contains("base64"))) {
                     text = "data:" + mediaType(kind, types) + ";base64," + text.replace(" ", "");
                 }
                 boolean user = kind.property().equals("SOCIALPROFILE")
@@ -139,7 +154,7 @@ final class CardEntries {
                     default -> "image/";
                 };
         return types.stream()
-                .filter(type -> !type.equals("pref") && !CONTEXTS.containsKey(type))
+                .filter(type -> !type.equals("pref") && !type.equals("base64") && !CONTEXTS.containsKey(type))
                 .map(type -> type.contains("/") ? type : top + type)
                 .findFirst()
                 .orElse("application/octet-stream");
@@ -156,11 +171,7 @@ final class CardEntries {
                 parameters.put(name, CardSyntax.quote(each.getValue().textValue()));
             }
         }
-        PLAIN.getOrDefault(kind.map(), Map.of()).forEach((name, key) -> {
-            if (entry.path(key).isTextual()) {
-                parameters.put(name, CardSyntax.quote(entry.get(key).textValue()));
-            }
-        });
+        EntryParameter.of(kind).forEach(parameter -> parameter.write(kind, entry, parameters));
         List<String> types = new ArrayList<>();
         String value = writeValue(kind, entry, three, parameters, types);
         CONTEXTS.keySet().stream()
@@ -187,16 +198,21 @@ final class CardEntries {
             case "components" -> text = ComponentLayout.ADDRESS.write(entry, parameters);
             case "date" -> text = CardDates.write(entry.get("date"), three);
             case "units" -> {
-                List<String> names = new ArrayList<>(List.of(entry.path("name").asText()));
-                entry.path("units").forEach(unit -> names.add(unit.path("name").asText()));
-                text = CardSyntax.join(names, ";");
+                List<JsonNode> parts = nameAndUnits(entry);
+                text = CardSyntax.join(
+                        parts.stream().map(each -> each.path("name").asText()).toList(), ";");
+                CardSyntax.putSortAs(
+                        parts.stream().map(each -> each.path("sortAs").asText()).toList(), parameters);
             }
             case "uri" -> {
                 Optional<DataUri> inline = DataUri.of(text).filter(_ -> three && kind.binary());
                 if (inline.isPresent()) {
                     parameters.remove("MEDIATYPE");
                     parameters.put("ENCODING", "b");
-                    types.add(inline.get().mediaType().replaceFirst(".*/", "").toUpperCase(Locale.ROOT));
+                    if (!inline.get().mediaType().equals("application/octet-stream")) {
+                        types.add(
+                                inline.get().mediaType().replaceFirst(".*/", "").toUpperCase(Locale.ROOT));
+                    }
                     text = inline.get().base64();
                 } else if (text.isEmpty()) {
                     parameters.remove("USERNAME");

@@ -90,6 +90,36 @@ final class CardSyntax {
                 .orElse(List.of());
     }
 
+    /// One value for each field.
+    static List<String> sortAs(VProperty property) {
+        return parameter(property, "SORT-AS")
+                .map(all -> List.of(all.split(",", -1)))
+                .orElse(List.of());
+    }
+
+    /// The parameter has no escape for a comma, so such values are left to JSPROP.
+    static void putSortAs(List<String> values, Map<String, String> parameters) {
+        int count = values.size();
+        while (count > 0 && values.get(count - 1).isBlank()) {
+            count--;
+        }
+        if (count > 0 && values.stream().noneMatch(each -> each.contains(","))) {
+            parameters.put("SORT-AS", quote(String.join(",", values.subList(0, count))));
+        }
+    }
+
+    /// The parser has decoded quoted-printable. This is the line as it would be written anew.
+    static VProperty decoded(VProperty line) {
+        Map<String, String> parameters = new LinkedHashMap<>(line.parameters());
+        if ("QUOTED-PRINTABLE".equalsIgnoreCase(parameters.get("ENCODING"))) {
+            parameters.keySet().removeAll(List.of("ENCODING", "CHARSET"));
+        } else if (!types(line).contains("quoted-printable")) {
+            return line;
+        }
+        String value = NEWLINE.matcher(line.value()).replaceAll("\\\\n").replaceAll("[\\p{Cc}&&[^\t]]", " ");
+        return new VProperty(line.group(), line.name(), parameters, value);
+    }
+
     static VProperty with(VProperty property, String name, String value) {
         Map<String, String> parameters = new LinkedHashMap<>(property.parameters());
         parameters.put(name, quote(value));

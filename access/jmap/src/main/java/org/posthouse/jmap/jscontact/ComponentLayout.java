@@ -41,17 +41,14 @@ enum ComponentLayout {
                 .limit(kinds.size())
                 .map(CardSyntax::list)
                 .toList();
-        Set<String> newer = new HashSet<>();
-        fields.stream().skip(classic).forEach(newer::addAll);
+        Set<String> repeated = repeated(fields);
         Map<String, ObjectNode> byPosition = new LinkedHashMap<>();
         for (int field = 0; field < fields.size(); field++) {
             for (int at = 0; at < fields.get(field).size(); at++) {
-                String value = fields.get(field).get(at);
-                boolean repeated = this == NAME
-                        ? (field == 0 || field == 4) && newer.contains(value)
-                        : (field == 1 || field == 2) && !newer.isEmpty();
-                if (!repeated) {
-                    byPosition.put(position(field, at), component(kinds.get(field), value));
+                if (!repeated.contains(position(field, at))) {
+                    byPosition.put(
+                            position(field, at),
+                            component(kinds.get(field), fields.get(field).get(at)));
                 }
             }
         }
@@ -59,6 +56,36 @@ enum ComponentLayout {
             into.putArray("components").addAll(byPosition.values());
             CardSyntax.parameter(property, "JSCOMPS").ifPresent(order -> order(order, byPosition, into));
         }
+        List<String> sortAs = this == NAME ? CardSyntax.sortAs(property) : List.of();
+        List<String> present = into.path("components").findValuesAsText("kind");
+        for (int field = 0; field < Math.min(kinds.size(), sortAs.size()); field++) {
+            if (!sortAs.get(field).isBlank() && present.contains(kinds.get(field))) {
+                into.withObjectProperty("sortAs").put(kinds.get(field), sortAs.get(field));
+            }
+        }
+    }
+
+    /// The positions that only repeat newer fields for older programs. Each value is repeated once: García García
+    /// has two surnames.
+    private Set<String> repeated(List<List<String>> fields) {
+        Set<String> positions = new HashSet<>();
+        boolean extended = fields.stream().skip(classic).anyMatch(values -> !values.isEmpty());
+        for (int field = 0; extended && field < classic; field++) {
+            Map<String, Integer> newer = new HashMap<>();
+            for (int other = classic; other < fields.size(); other++) {
+                if (classicField(kinds.get(other)) == field) {
+                    fields.get(other).forEach(value -> newer.merge(value, 1, Integer::sum));
+                }
+            }
+            for (int at = fields.get(field).size() - 1; at >= 0; at--) {
+                if (this == NAME
+                        ? newer.merge(fields.get(field).get(at), -1, Integer::sum) >= 0
+                        : (field == 1 || field == 2)) {
+                    positions.add(position(field, at));
+                }
+            }
+        }
+        return positions;
     }
 
     /// An order that does not fit is ignored: a program has changed the value and kept the parameter.
@@ -92,7 +119,7 @@ enum ComponentLayout {
         return Jmap.object().put("kind", kind).put("value", value);
     }
 
-    /// @param parameters takes JSCOMPS
+    /// @param parameters takes JSCOMPS and SORT-AS
     String write(JsonNode owner, Map<String, String> parameters) {
         JsonNode components = owner.path("components");
         boolean extended = components
@@ -125,6 +152,13 @@ enum ComponentLayout {
                 (field, values) -> fields.get(field).addAll(this == NAME ? values : List.of(String.join(" ", values))));
         if (owner.path("isOrdered").asBoolean() && !components.isEmpty()) {
             parameters.put("JSCOMPS", CardSyntax.quote(String.join(";", order)));
+        }
+        if (this == NAME) {
+            CardSyntax.putSortAs(
+                    kinds.stream()
+                            .map(kind -> owner.path("sortAs").path(kind).asText())
+                            .toList(),
+                    parameters);
         }
         return String.join(
                 ";", fields.stream().map(values -> CardSyntax.join(values, ",")).toList());

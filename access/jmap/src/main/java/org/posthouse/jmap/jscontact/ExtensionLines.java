@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.posthouse.calendars.format.VProperty;
 
 /// JSPROP (RFC 9555 section 3.2.1) holds what vCard has no property for. It only ever adds, since a CardDAV client
@@ -23,6 +24,9 @@ final class ExtensionLines {
                     StreamReadConstraints.builder().maxNestingDepth(64).build())
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .build());
+
+    /// Or one line after another could nest values too deep for a response.
+    private static final int STEPS_MAX = 8;
 
     /// Never taken from such a line.
     private static final Set<String> RESERVED = Set.of("id", "addressBookIds", "members", "vCardProps", "version");
@@ -39,7 +43,10 @@ final class ExtensionLines {
         for (String step : path.subList(0, path.size() - 1)) {
             parent = parent.path(step);
         }
-        if (pointer.isEmpty() || RESERVED.contains(path.getFirst()) || !(parent instanceof ObjectNode target)) {
+        if (pointer.isEmpty()
+                || path.size() > STEPS_MAX
+                || RESERVED.contains(path.getFirst())
+                || !(parent instanceof ObjectNode target)) {
             return false;
         }
         try {
@@ -52,6 +59,12 @@ final class ExtensionLines {
                             .filter(each -> each.sameFields(value, target.path("components")))
                             .isPresent()) {
                 target.set("components", value);
+            } else if (isUnits(pointer) && value.isArray() && names(value).equals(names(target.path("units")))) {
+                for (int at = 0; at < value.size(); at++) {
+                    if (target.get("units").get(at) instanceof ObjectNode unit) {
+                        value.get(at).properties().forEach(each -> add(unit, each.getKey(), each.getValue()));
+                    }
+                }
             } else {
                 add(target, path.getLast(), value);
             }
@@ -65,6 +78,22 @@ final class ExtensionLines {
         if (target.putIfAbsent(name, value) instanceof ObjectNode present) {
             value.properties().forEach(each -> add(present, each.getKey(), each.getValue()));
         }
+    }
+
+    private static boolean isUnits(String pointer) {
+        return pointer.matches("organizations/[^/]+/units");
+    }
+
+    private static List<String> names(JsonNode units) {
+        return units.valueStream().map(unit -> unit.path("name").asText()).toList();
+    }
+
+    /// Whether a unit has a property that ORG does not hold.
+    private static boolean exceeds(JsonNode units, JsonNode stored) {
+        return IntStream.range(0, units.size()).anyMatch(at -> units.path(at)
+                .propertyStream()
+                .anyMatch(each ->
+                        !each.getKey().equals("@type") && !stored.path(at).has(each.getKey())));
     }
 
     private static Optional<ComponentLayout> layout(String pointer) {
@@ -95,6 +124,7 @@ final class ExtensionLines {
                 continue;
             }
             if (!stored.has(each.getKey())
+                    || (isUnits(pointer) && exceeds(value, stored.get("units")))
                     || layout(pointer)
                             .filter(layout -> layout.exceededBy(value))
                             .isPresent()) {

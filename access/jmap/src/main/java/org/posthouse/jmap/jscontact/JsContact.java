@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.VProperty;
 import org.posthouse.jmap.Jmap;
@@ -47,6 +48,9 @@ public final class JsContact {
             "GRAMGENDER",
             "/speakToAs/grammaticalGender"));
 
+    /// Each nickname of a list gets a copy of the line's parameters.
+    private static final int COPIED_CHARS_MAX = 100_000;
+
     final String text;
     final List<VProperty> lines;
     final boolean three;
@@ -75,14 +79,20 @@ public final class JsContact {
         var card = ContactCards.parse(text);
         this.text = text;
         this.isUid = isUid;
-        this.lines = card.properties();
+        this.lines = card.properties().stream().map(CardSyntax::decoded).toList();
         this.three = card.has("VERSION", "3.0");
         lines.stream()
                 .filter(line -> line.name().equals("X-ABLABEL") && !line.group().isEmpty())
                 .forEach(line -> labels.putIfAbsent(group(line), line));
         List<VProperty> rest = new ArrayList<>();
+        Set<VProperty> names = Collections.newSetFromMap(new IdentityHashMap<>());
+        Stream.of("FN", "N").forEach(name -> lines.stream()
+                .filter(line -> line.name().equals(name))
+                .min(Comparator.comparingInt(JsContact::rank))
+                .ifPresent(names::add));
         for (VProperty line : lines) {
-            if (!convert(line)) {
+            boolean otherName = (line.name().equals("FN") || line.name().equals("N")) && !names.contains(line);
+            if (otherName || !convert(line)) {
                 rest.add(line);
             }
         }
@@ -101,6 +111,18 @@ public final class JsContact {
         if (json.path("name").isEmpty()) {
             json.remove("name");
         }
+    }
+
+    /// Of several names, the plainest is converted (RFC 9555 section 2.5.2). What an edit can add does not count.
+    private static int rank(VProperty line) {
+        return line.parameters().keySet().stream()
+                .mapToInt(name -> switch (name) {
+                    case "PHONETIC" -> 1_000;
+                    case "LANGUAGE" -> 100;
+                    case "DERIVED", "JSCOMPS", "SORT-AS" -> 0;
+                    default -> 1;
+                })
+                .sum();
     }
 
     /// None counts if they make the card invalid.
@@ -136,25 +158,23 @@ public final class JsContact {
     }
 
     private boolean convert(VProperty line) {
-        String name = line.name().startsWith(APPLE) ? line.name().substring(APPLE.length()) : line.name();
+        boolean apples = line.name().equals(APPLE + "KIND") || line.name().equals(APPLE + "MEMBER");
+        String name = apples ? line.name().substring(APPLE.length()) : line.name();
+        if ((name.equals("MEMBER") || name.equals("RELATED")) && line.value().isBlank()) {
+            return false;
+        }
         if (SCALARS.containsKey(name)) {
             return scalar(name, line);
         }
         switch (name) {
             case "VERSION" -> {}
             case "FN" -> {
-                if (source("/name/full").isPresent()) {
-                    return false;
-                }
                 note("/name/full", line);
                 if (!line.value().isBlank()) {
                     json.withObjectProperty("name").put("full", CardSyntax.unescape(line.value()));
                 }
             }
             case "N" -> {
-                if (source("/name/components").isPresent()) {
-                    return false;
-                }
                 note("/name/components", line);
                 ComponentLayout.NAME.read(line, json.withObjectProperty("name"));
             }
@@ -174,7 +194,9 @@ public final class JsContact {
                 ObjectNode relation = json.withObjectProperty("relatedTo")
                         .withObjectProperty(other)
                         .withObjectProperty("relation");
-                CardSyntax.types(line).forEach(type -> relation.put(type, true));
+                CardSyntax.types(line).stream()
+                        .filter(type -> CardSchema.allows(CardSchema.RELATIONS, type))
+                        .forEach(type -> relation.put(type, true));
             }
             default -> {
                 return entries(line);
@@ -198,7 +220,13 @@ public final class JsContact {
                 switch (name) {
                     case "UID" -> Optional.of(written);
                     case "CREATED", "REV" -> CardDates.utc(written).or(() -> CardDates.utc(written + "Z"));
-                    case "KIND", "GRAMGENDER" -> Optional.of(written.toLowerCase(Locale.ROOT));
+                    case "KIND", "GRAMGENDER" ->
+                        Optional.of(
+                                        written.contains(":")
+                                                ? CardSyntax.unescape(written)
+                                                : written.toLowerCase(Locale.ROOT))
+                                .filter(word -> CardSchema.allows(
+                                        name.equals("KIND") ? CardSchema.KINDS : CardSchema.GENDERS, word));
                     default -> Optional.of(CardSyntax.unescape(written));
                 };
         int last = pointer.lastIndexOf('/');
@@ -228,6 +256,9 @@ public final class JsContact {
         List<String> values = line.name().equals("NICKNAME") ? CardSyntax.split(line.value(), ',') : List.of();
         if (values.size() < 2) {
             return entry(kind, line);
+        }
+        if ((long) values.size() * line.parameters().toString().length() > COPIED_CHARS_MAX) {
+            return false;
         }
         parts.put(line, values.stream().map(line::withValue).toList());
         parts.get(line).forEach(part -> entry(kind, part));
