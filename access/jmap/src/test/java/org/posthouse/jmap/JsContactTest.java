@@ -83,7 +83,8 @@ class JsContactTest {
                 "organizations: {a: {units: [{name: 'Lab', sortAs: 'a,b', 'example.com:x': 1}]}}",
                 "name: {components: [{kind: 'given', value: 'Al'}], sortAs: {given: 'a,b'}}",
                 "notes: {a: {note: 'Hi', created: '2027-01-02T03:04:05.6Z'}}",
-                "name: {components: [{kind: 'given', value: 'Al'}]}, localizations: {el: {'name/components/0/value': 'Αλ'}}"
+                "name: {components: [{kind: 'given', value: 'Al'}]},"
+                        + " localizations: {el: {'name/components/0/value': 'Αλ'}}"
             })
     void keepsWhatNoParameterHolds(String properties) {
         assertHas(read(edit("FN:", properties)), properties);

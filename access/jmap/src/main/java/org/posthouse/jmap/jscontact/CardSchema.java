@@ -52,7 +52,8 @@ final class CardSchema {
             "Address components:[AddressComponent countryCode:Country coordinates:Geo timeZone:Zone pref:Pref"
                     + " contexts:+private|work|billing|delivery" + PARTS,
             "AddressComponent value:String phonetic:String kind:=room|apartment|floor|building|number|name|block"
-                    + "|subdistrict|district|locality|region|postcode|country|direction|landmark|postOfficeBox|separator",
+                    + "|subdistrict|district|locality|region|postcode|country|direction|landmark|postOfficeBox"
+                    + "|separator",
             "CryptoKey kind:String" + RESOURCE,
             "Directory kind:=directory|entry listAs:Position" + RESOURCE,
             "Link kind:=contact" + RESOURCE,
