@@ -362,7 +362,9 @@ class MembershipTest {
     /// The third member is sent what the heir has; without an heir that answers, everything.
     @Test
     void entriesGoOnWithoutTheHeirAndItCatchesUp() throws Exception {
-        try (TestCluster cluster = new TestCluster(folder).formed(3)) {
+        try (TestCluster cluster = new TestCluster(folder)) {
+            cluster.limits = TestCluster.CALM;
+            cluster.formed(3);
             Node a = cluster.leader();
             Node heir = cluster.others(a).get(0);
             Node third = cluster.others(a).get(1);
