@@ -6,9 +6,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +19,7 @@ import org.posthouse.calendars.format.VProperty;
 import org.posthouse.directory.Addresses;
 import org.posthouse.mail.NewField;
 import org.posthouse.mail.NewPart;
+import org.posthouse.mail.SystemMail;
 
 /// iTIP by mail (RFC 6047), in the form that Outlook and Google show as an invitation.
 public final class InvitationMail {
@@ -40,20 +41,19 @@ public final class InvitationMail {
         List<NewField.Person> to = message.recipients().stream()
                 .map(each -> new NewField.Person("", each))
                 .toList();
-        List<NewField> header = new ArrayList<>(List.of(
+        String shortened = subject.codePoints()
+                .limit(SUBJECT_CHARS_MAX)
+                .mapToObj(Character::toString)
+                .collect(joining());
+        OffsetDateTime sent = date.atOffset(ZoneOffset.UTC);
+        String messageId = id + "@" + Addresses.asciiDomain(from.address());
+        List<NewField> header = List.of(
                 NewField.addresses("From", List.of(new NewField.Group("", List.of(from)))),
                 NewField.addresses("To", List.of(new NewField.Group("", to))),
-                NewField.text(
-                        "Subject",
-                        subject.codePoints()
-                                .limit(SUBJECT_CHARS_MAX)
-                                .mapToObj(Character::toString)
-                                .collect(joining())),
-                NewField.date("Date", date.atOffset(ZoneOffset.UTC)),
-                NewField.ids("Message-ID", List.of(id + "@" + Addresses.asciiDomain(from.address())))));
-        if (automatic) {
-            header.add(NewField.text("Auto-Submitted", "auto-replied"));
-        }
+                NewField.text("Subject", shortened),
+                NewField.date("Date", sent),
+                NewField.ids("Message-ID", List.of(messageId)));
+
         List<NewPart> forms = List.of(
                 NewPart.text("text/plain", List.of(), subject + "\n\n" + details(meeting)),
                 NewPart.text(
@@ -62,7 +62,20 @@ public final class InvitationMail {
                         message.text()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            NewPart.multipart("multipart/alternative", List.of(), id, forms).writeMessage(header, out);
+            NewPart body = NewPart.multipart("multipart/alternative", List.of(), id, forms);
+            if (automatic && message.news() == ItipMessage.News.REPLY) {
+                String author = header.getFirst().value().replace("\r\n", "").strip();
+                new SystemMail(
+                                SystemMail.Kind.REPLIED,
+                                author,
+                                message.recipients().getFirst(),
+                                shortened,
+                                sent,
+                                messageId)
+                        .write(body, out);
+            } else {
+                body.writeMessage(header, out);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -229,6 +229,25 @@ public final class EventTimes {
         return LocalDate.parse(value.substring(0, "yyyymmdd".length()), DateTimeFormatter.BASIC_ISO_DATE);
     }
 
+    /// Where that table's zone has other rules than Windows' today.
+    private static String corrected(String name, String listed) {
+        return switch (name) {
+            case "UTC-11" -> "Etc/GMT+11";
+            case "Samoa" -> "Pacific/Apia";
+            case "Pacific" -> "America/Los_Angeles";
+            case "Mountain (Mexico)" -> "America/Mazatlan";
+            case "Central America" -> "America/Guatemala";
+            case "Central" -> "America/Chicago";
+            case "US Eastern" -> "America/Indiana/Indianapolis";
+            case "Greenland" -> "America/Nuuk";
+            case "Morocco" -> "Africa/Casablanca";
+            case "Central Asia" -> "Asia/Bishkek";
+            case "Bangladesh" -> "Asia/Dhaka";
+            case "UTC+12" -> "Etc/GMT-12";
+            default -> listed;
+        };
+    }
+
     /// Its lines are `id;description=zone`.
     private static Map<String, String> windowsZones() {
         try (InputStream in = Recur.class.getResourceAsStream("/net/fortuna/ical4j/transform/compliance/msTimezones")) {
@@ -238,8 +257,9 @@ public final class EventTimes {
                     .map(line -> line.strip().split("[;=]"))
                     .filter(line -> line.length == 3)
                     .forEach(line -> {
-                        zones.put(line[0], line[2]);
-                        zones.put(line[1], line[2]);
+                        String zone = corrected(line[0].replace(" Standard Time", ""), line[2]);
+                        zones.put(line[0], zone);
+                        zones.put(line[1], zone);
                     });
             return zones;
         } catch (IOException e) {

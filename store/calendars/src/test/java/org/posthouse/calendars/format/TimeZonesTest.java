@@ -2,11 +2,14 @@ package org.posthouse.calendars.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TimeZonesTest {
@@ -40,6 +43,16 @@ class TimeZonesTest {
         assertThat(zone.value("TZID")).contains("W. Europe Standard Time");
         assertThat(zone.text()).contains("TZOFFSETTO:+0100", "TZOFFSETTO:+0200");
         assertThat(TimeZones.of("Eastern Standard Time").orElseThrow().text()).contains("TZOFFSETTO:-0400");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Central America, 18", "Greenland, 13", "Bangladesh, 6", "US Eastern, 16", "W. Europe, 10"})
+    void aWindowsNameHasTodaysOffset(String name, int hour) {
+        var noon = new VProperty("DTSTART", Map.of("TZID", name + " Standard Time"), "20270715T120000");
+        Instant instant = new EventTimes(new VComponent("VCALENDAR"), WorkBudget.ofItem())
+                .moment(noon)
+                .instant();
+        assertThat(instant.atZone(ZoneOffset.UTC).getHour()).isEqualTo(hour);
     }
 
     @Test
