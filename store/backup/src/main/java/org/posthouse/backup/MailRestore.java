@@ -98,6 +98,13 @@ final class MailRestore {
         }
         annotate(user, 0, saved.mailbox().metadata(), route);
         List<UserMail.Folder> now = user.folders();
+        Set<String> subscribed = new HashSet<>(saved.mailbox().subscriptions());
+        subscribed.addAll(resumed ? List.of() : live.account(route.to).subscriptions());
+        for (UserMail.Folder each : now) { // A new user is subscribed to Sent and the like; this one may not have been.
+            if (each.subscribed() && !each.specialUse().isEmpty() && !subscribed.contains(each.name())) {
+                user.execute(new Action.Subscribe(user.user(), each.name(), false));
+            }
+        }
         for (UserMail.Folder extra : now) { // A new user gets Sent and the like; this one may have renamed them.
             if (!names.contains(extra.name())
                     && !extra.specialUse().isEmpty()
