@@ -18,7 +18,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.calendars.CollectionId;
@@ -533,11 +532,10 @@ class ContactsTest {
         }
     }
 
-    /// Prints figures: `-Dcards=100000`.
+    /// It prints times too; try `-Dcards=100000`.
     @Test
-    @EnabledIfSystemProperty(named = "cards", matches = "\\d+")
     void manyCards() {
-        int count = Integer.getInteger("cards");
+        int count = Integer.getInteger("cards", 1000);
         timed("create all", () -> IntStream.range(0, count / 500)
                 .forEach(page -> ann.call("ContactCard/set", creations(page * 500, 500))));
         timed("first query", () -> assertThat(query("{}")).hasSize(Math.min(count, JmapLimits.IDS_MAX)));
@@ -548,7 +546,7 @@ class ContactsTest {
                         "ContactCard/get",
                         "{ids: %s}",
                         ids.stream().map(id -> "'" + id + "'").toList()));
-        timed("search", () -> assertThat(query("{text: 'p4711@'}")).hasSize(1));
+        timed("search", () -> assertThat(query("{text: 'p471@'}")).hasSize(1));
         String state = state();
         timed("update", () -> update(ids.getFirst(), "{notes: {n: {note: 'x'}}}"));
         timed("changes", () -> assertThat(ann.call("ContactCard/changes", "{sinceState: '%s'}", state)
