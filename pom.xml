@@ -366,10 +366,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- The formatter reads Java 25 only on a JDK that does: .ci/run and HACKING.md start Maven on 25 for it. -->
+    <!-- The formatter reads Java 25 only on a JDK that does: .ci/run and HACKING.md start Maven on 25 for it.
+         The launcher builds without these checks, which take most of the time. -->
     <profile>
       <id>format-check</id>
-      <activation><jdk>[25,)</jdk></activation>
+      <activation><jdk>[25,)</jdk><property><name>!posthouse.unchecked</name></property></activation>
       <build>
         <plugins>
           <!-- Error Prone is loaded once, with the plugin. From a processor path each compilation would load and warm it anew. -->
