@@ -28,6 +28,8 @@ return Services.logins.addLoginAsync(login)
     .then(() => { imap.discoverAllFolders(server.rootFolder, null, pane.msgWindow); });
 """
 SHOW = """
+// Or it would later open a connection for each, which would look like one that it had lost.
+server.rootFolder.descendants.filter(each => each != folder(INBOX)).forEach(each => each.clearFlag(Ci.nsMsgFolderFlags.Offline));
 pane.document.getElementById("tabmail").currentAbout3Pane.displayFolder(folder(INBOX).URI);
 """
 DAV = """
