@@ -62,7 +62,10 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 21;
+    public static final int FEATURE_LEVEL = 22;
+
+    /// From this level on backups, restores, imports and the queue use their faster forms.
+    public static final int THROUGHPUT_LEVEL = 22;
 
     /// From this level on calendars invite, are shared and keep deleted items, and there are rooms.
     public static final int SCHEDULING_LEVEL = 21;
