@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
             ScanBench.class,
             SieveBench.class,
             DavBench.class,
+            InstalledBench.class,
             TransportBench.class
         },
         mixinStandardHelpOptions = true,

@@ -4,18 +4,27 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// A real name server on loopback that cannot resolve, and contacts nobody. Needs root.
+/// A real name server on loopback that contacts nobody. Needs root.
 public final class NameDaemon implements AutoCloseable {
     private final Host host = Host.loopback(Path.of("/tmp"));
-    private final int port = FreePorts.one();
+    private final InetSocketAddress address;
 
     private NameDaemon(String program, String settings, String zone) throws IOException {
+        this(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), FreePorts.one()), program, settings, zone);
+    }
+
+    private NameDaemon(InetSocketAddress address, String program, String settings, String zone) throws IOException {
+        this.address = address;
+        int port = address.getPort();
         try {
             host.write("zone", zone);
             host.write("conf", """
         server:
-          interface: 127.0.0.1@%d
+          interface: %s@%d
           username: ""
           chroot: ""
           pidfile: ""
@@ -23,7 +32,9 @@ public final class NameDaemon implements AutoCloseable {
         remote-control:
           control-enable: no
         """.formatted(
-                            port, settings.replace("FOLDER", host.folder().toString())));
+                            address.getHostString(),
+                            port,
+                            settings.replace("FOLDER", host.folder().toString())));
             host.serve(port, program, "-d", "-c", "conf");
         } catch (IOException e) {
             close();
@@ -57,8 +68,24 @@ public final class NameDaemon implements AutoCloseable {
         """, "");
     }
 
+    /// Unbound, as a resolver that knows only these records. It takes port 53 of a random loopback address, since
+    /// `resolv.conf` cannot name a port.
+    public static NameDaemon resolver(String... records) throws IOException {
+        InetAddress address =
+                InetAddress.ofLiteral("127.53.0." + ThreadLocalRandom.current().nextInt(1, 255));
+        String data = Stream.of(records)
+                .map(record -> "local-data: '" + record + "'\n")
+                .collect(Collectors.joining());
+        return new NameDaemon(new InetSocketAddress(address, 53), "/usr/sbin/unbound", """
+                directory: FOLDER
+                use-syslog: no
+                local-zone: "." static
+                local-data: ". SOA ns. hostmaster.ns. 1 3600 600 86400 300"
+                """ + data, "");
+    }
+
     public InetSocketAddress address() {
-        return new InetSocketAddress(InetAddress.ofLiteral(host.address()), port);
+        return address;
     }
 
     @Override
