@@ -41,8 +41,28 @@ final class BodyHash {
                 blank = true;
             } else if (!carriageReturn) {
                 text(octet);
+                i += unchanged(bytes, i + 1, offset + count);
             }
         }
+    }
+
+    /// Takes the bytes behind some text that are canonical as they are: words and single blanks between them.
+    ///
+    /// @return how many
+    private int unchanged(byte[] bytes, int from, int end) {
+        int most = from + Math.clamp(bytesMax - length, 0, Math.min(end - from, buffer.length - buffered - 1));
+        int at = from;
+        // With neither byte below a blank, their sum is that of two blanks only if both are.
+        while (at < most && bytes[at] >= ' ' && bytes[at] + bytes[at - 1] != 2 * ' ') {
+            at++;
+        }
+        if (at > from && bytes[at - 1] == ' ') {
+            at--;
+        }
+        System.arraycopy(bytes, from, buffer, buffered, at - from);
+        buffered += at - from;
+        length += at - from;
+        return at - from;
     }
 
     /// Line ends and blanks count only when text follows them.

@@ -104,17 +104,21 @@ public record DkimKey(String domain, String selector, PrivateKey key, String pub
 
     /// The signature of canonical header fields. Ed25519 signs their hash (RFC 8463 section 3).
     byte[] sign(byte[] fields) {
+        byte[] data = key instanceof EdECPrivateKey ? Hashing.sha256().digest(fields) : fields;
+        return NativeSigner.sign(key, data).orElseGet(() -> signInJava(data));
+    }
+
+    byte[] signInJava(byte[] data) {
         if (key instanceof EdECPrivateKey edwards) {
             // The JDK's own takes ten times as long, over half as long as RSA.
-            byte[] hash = Hashing.sha256().digest(fields);
             byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
-            Ed25519.sign(edwards.getBytes().orElseThrow(), 0, hash, 0, hash.length, signature, 0);
+            Ed25519.sign(edwards.getBytes().orElseThrow(), 0, data, 0, data.length, signature, 0);
             return signature;
         }
         try {
             Signature signature = Signature.getInstance("SHA256withRSA");
             signature.initSign(key);
-            signature.update(fields);
+            signature.update(data);
             return signature.sign();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key " + this + " does not sign", e);

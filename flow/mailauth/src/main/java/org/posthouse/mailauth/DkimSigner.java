@@ -60,12 +60,25 @@ public final class DkimSigner extends BlockOutput {
     private final Function<String, List<DkimKey>> keys;
     private final ByteArrayOutputStream header = new ByteArrayOutputStream();
     private final BodyHash body = new BodyHash();
+    private final boolean ownMailOnly;
+    private List<HeaderField> parsed; // once the header is complete
+    private boolean skipBody;
     private boolean inBody;
     private boolean lineEmpty = true;
 
     /// @param keys by domain in ASCII, in the order of their signatures: RSA first, for some receivers read only one
     public DkimSigner(Function<String, List<DkimKey>> keys) {
+        this(keys, false);
+    }
+
+    private DkimSigner(Function<String, List<DkimKey>> keys, boolean ownMailOnly) {
         this.keys = keys;
+        this.ownMailOnly = ownMailOnly;
+    }
+
+    /// One that never signs a stranger's message, and so need not hash it.
+    public static DkimSigner ofOwnMail(Function<String, List<DkimKey>> keys) {
+        return new DkimSigner(keys, true);
     }
 
     @Override
@@ -78,7 +91,13 @@ public final class DkimSigner extends BlockOutput {
             }
         }
         header.write(bytes, offset, Math.min(at - offset, HEADER_BYTES_MAX - header.size()));
-        body.update(bytes, at, offset + length - at);
+        if (inBody && parsed == null) {
+            parsed = fields();
+            skipBody = ownMailOnly && !writtenHere(parsed);
+        }
+        if (!skipBody) {
+            body.update(bytes, at, offset + length - at);
+        }
     }
 
     /// The fields to put on top, with line ends, if a user of ours or this server itself wrote the message; else `""`.
@@ -86,21 +105,21 @@ public final class DkimSigner extends BlockOutput {
     /// @param seconds since 1970
     public String signature(long seconds) {
         List<HeaderField> fields = fields();
-        boolean ours = named(fields, "received")
-                .limit(1)
-                .allMatch(top -> FROM_USER.matcher(top.text()).find());
+        if (!writtenHere(fields)) {
+            return "";
+        }
         List<Address> from = named(fields, "from")
                 .map(field -> new String(field.value().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
                 .flatMap(value -> Address.list(value).stream())
                 .toList();
-        return ours && from.size() == 1 && from.getFirst().host() != null
+        return from.size() == 1 && from.getFirst().host() != null
                 ? signature(fields, seconds, from.getFirst().host())
                 : "";
     }
 
     /// The same for a message that a domain of ours answers for, whoever wrote it.
     public String signature(long seconds, String domain) {
-        return signature(fields(), seconds, domain);
+        return skipBody ? "" : signature(fields(), seconds, domain);
     }
 
     private String signature(List<HeaderField> fields, long seconds, String domain) {
@@ -120,7 +139,16 @@ public final class DkimSigner extends BlockOutput {
         return signatures.toString();
     }
 
+    private static boolean writtenHere(List<HeaderField> fields) {
+        return named(fields, "received")
+                .limit(1)
+                .allMatch(top -> FROM_USER.matcher(top.text()).find());
+    }
+
     private List<HeaderField> fields() {
+        if (parsed != null) {
+            return parsed;
+        }
         return header.size() < HEADER_BYTES_MAX
                 ? HeaderField.all(header.toString(StandardCharsets.ISO_8859_1))
                 : List.of();

@@ -1,19 +1,19 @@
 package org.posthouse.mailauth;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// A field of a header as it was sent, a character for each byte (ISO 8859-1).
 ///
 /// @param name in lower case
 /// @param text all of it, with name and folding, without the last line end
 record HeaderField(String name, String text) {
-    private static final Pattern FIELD_END = Pattern.compile("\r?\n(?![ \t])");
 
     static HeaderField of(String text) {
         return new HeaderField(
@@ -22,11 +22,17 @@ record HeaderField(String name, String text) {
 
     /// The fields of a header, from the top.
     static List<HeaderField> all(String header) {
-        return FIELD_END
-                .splitAsStream(header)
-                .map(HeaderField::of)
-                .filter(field -> !field.name.isEmpty())
-                .toList();
+        List<HeaderField> fields = new ArrayList<>();
+        int start = 0;
+        for (int at = header.indexOf('\n'); at >= 0; at = header.indexOf('\n', at + 1)) {
+            if (!header.startsWith(" ", at + 1) && !header.startsWith("\t", at + 1)) {
+                fields.add(of(header.substring(start, header.startsWith("\r", at - 1) ? at - 1 : at)));
+                start = at + 1;
+            }
+        }
+        fields.add(of(header.substring(start)));
+        fields.removeIf(field -> field.name.isEmpty());
+        return Collections.unmodifiableList(fields);
     }
 
     /// What a signature with these names in `h=` covers: of each name the lowest field not yet taken (RFC 6376
