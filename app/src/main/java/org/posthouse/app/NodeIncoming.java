@@ -9,6 +9,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.link.Link;
 import org.posthouse.services.AgentCluster;
+import org.posthouse.services.flow.ImageCache;
 import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.store.RestoreGate;
@@ -21,13 +22,15 @@ final class NodeIncoming implements IncomingChecks.Cluster {
     private final Optional<Path> trial;
     private final AgentCluster cluster;
     private final CompletableFuture<TransportType> transports;
-    private volatile IncomingPolicy last = IncomingPolicy.NONE;
+    private final ImageCache<IncomingPolicy> cached;
 
     /// @param trial as in [NameServers]
     NodeIncoming(Optional<Path> trial, AgentCluster cluster, CompletableFuture<TransportType> transports) {
         this.trial = trial;
         this.cluster = cluster;
         this.transports = transports;
+        // Only a sample cluster has a file to read again.
+        this.cached = new ImageCache<>(this::load, trial.isPresent() ? System::nanoTime : () -> 0);
     }
 
     @Override
@@ -40,11 +43,13 @@ final class NodeIncoming implements IncomingChecks.Cluster {
             // Nobody could set anything yet, and an earlier release would sign what begins with our verdicts.
             return IncomingPolicy.NONE;
         }
-        IncomingPolicy policy = last;
-        if (policy.version() != image.version() || trial.isPresent()) {
-            policy = IncomingPolicy.of(image).with(MailSettings.NAME_SERVERS, NameServers.setting(image, trial));
-            last = policy;
-        }
+        return cached.get(image);
+    }
+
+    private IncomingPolicy load(ClusterImage image) throws IOException {
+        IncomingPolicy policy =
+                IncomingPolicy.of(image).with(MailSettings.NAME_SERVERS, NameServers.setting(image, trial));
+
         // A sample cluster's Internet is this machine.
         boolean all = trial.isPresent()
                 && !image.settings().get(MailSettings.INCOMING_CHECKS).equals("off");

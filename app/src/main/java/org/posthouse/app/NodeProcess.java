@@ -110,6 +110,7 @@ import org.posthouse.session.SessionService;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.smtp.IncomingService;
 import org.posthouse.transport.DirectMail;
+import org.posthouse.transport.DirectRelay;
 import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
@@ -141,7 +142,10 @@ public final class NodeProcess {
     private final Outgoing outgoing = new IncomingInvitations(
             new SieveRules(
                     new VacationReplies(
-                            new HourlyLimit(this::outgoing, () -> image().directory(), this::reportOverLimit),
+                            new HourlyLimit(
+                                    new DirectRelay(this::outgoing, () -> image().featureLevel()),
+                                    () -> image().directory(),
+                                    this::reportOverLimit),
                             () -> image().directory(),
                             InstantSource.system()),
                     this::image,

@@ -25,6 +25,12 @@ public final class LineSurvey extends OutputStream {
     public void write(byte[] bytes, int from, int length) {
         size += length;
         for (int i = from; i < from + length; i++) {
+            if (continuations == 0) {
+                int run = i;
+                i = Octets.skipText(bytes, i, from + length - 1);
+                column += i - run;
+                binary |= column > LINE_BYTES_MAX;
+            }
             int octet = bytes[i];
             inBody |= column == 0 && octet == '\r';
             column = octet == '\n' || octet == '\r' ? 0 : column + 1;

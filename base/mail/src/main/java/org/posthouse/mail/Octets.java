@@ -34,4 +34,13 @@ public final class Octets {
     static boolean space(int octet) {
         return blank(octet) || octet == '\r' || octet == '\n';
     }
+
+    /// Where a run of ASCII above CR ends, at `end` at the latest. That is most of a line.
+    public static int skipText(byte[] bytes, int from, int end) {
+        int at = from;
+        while (at < end && bytes[at] > '\r') {
+            at++;
+        }
+        return at;
+    }
 }

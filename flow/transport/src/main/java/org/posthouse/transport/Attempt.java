@@ -51,6 +51,7 @@ final class Attempt {
     private static final Told UNREACHED = Told.here(451, "4.4.1", "the mailbox could not be reached");
 
     private final MailStore store;
+    private final QueueUpdates updates;
     private final AddressBook addresses;
     private final Redirects redirects;
     private final Onward onward;
@@ -72,6 +73,7 @@ final class Attempt {
     /// @param keys with which mail is signed, by domain
     record Tools(
             MailStore store,
+            QueueUpdates updates,
             AddressBook addresses,
             Redirects redirects,
             Onward onward,
@@ -89,6 +91,7 @@ final class Attempt {
     /// @param message as it is in the queue now
     Attempt(Tools tools, Queued message) {
         this.store = tools.store;
+        this.updates = tools.updates;
         this.addresses = tools.addresses;
         this.redirects = tools.redirects;
         this.onward = tools.onward;
@@ -243,6 +246,15 @@ final class Attempt {
             Downgrade.Source source = forwarded.isPresent()
                     ? forwarded.get()::open
                     : () -> new BodyStream(store.bodies().open(message.bodyId()), message.length());
+            Optional<LoopField> loop = DirectRelay.missingField(message, away.getFirst());
+            if (loop.isPresent()) {
+                StoredHeader header = new StoredHeader(store, message);
+                if (loop.get().isIn(header)) {
+                    fail(away.getFirst(), Told.here(554, "5.4.6", LoopField.LOOP), false);
+                    return;
+                }
+                source = () -> header.open(loop.get().line(), "return-path"::equals, "");
+            }
             if (message.attributes().writtenHere()
                     && !redirects.isOurs(away.getFirst().user())) {
                 source = DomainFooter.apply(redirects.image(), source);
@@ -272,12 +284,12 @@ final class Attempt {
                 .filter(progress.asked::contains)
                 .toList();
         if (!asked.isEmpty()) {
-            note(Action.Noted.ANSWERED, asked);
+            noteAnswered(asked);
         }
     }
 
     private String signature(OutgoingText.Content content) throws IOException {
-        DkimSigner signer = new DkimSigner(keys);
+        DkimSigner signer = forwarded.isEmpty() ? DkimSigner.ofOwnMail(keys) : new DkimSigner(keys);
         content.writeTo(signer);
         long seconds = Instant.now().getEpochSecond();
         String own = message.attributes().has(Attributes.RESENT) ? "" : signer.signature(seconds);
@@ -306,7 +318,7 @@ final class Attempt {
         /// Committed by the owner alone, and before the other server can take the message.
         @Override
         public void lastByte(List<String> users) {
-            note(Action.Noted.ASKED, users);
+            updates.commit(new Action.QueueUpdate(message.number(), List.copyOf(users), false));
             asked.addAll(users);
         }
 
@@ -333,13 +345,15 @@ final class Attempt {
                 message.notes().unanswered().stream().filter(users::contains).toList();
         if (!unanswered.isEmpty()) {
             outside.answerLost(message.deliveryId(), unanswered, "the queue's owner failed before the reply arrived");
-            note(Action.Noted.ANSWERED, unanswered);
+            noteAnswered(unanswered);
         }
     }
 
-    private void note(Action.Noted what, List<String> users) {
+    private void noteAnswered(List<String> users) {
         Action.Done _ = store.execute(
-                CommandId.NONE, new Action.Note(message.number(), what, users, Optional.empty()), DEADLINE);
+                CommandId.NONE,
+                new Action.Note(message.number(), Action.Noted.ANSWERED, users, Optional.empty()),
+                DEADLINE);
     }
 
     private void fail(Action.Onward whom, Told told, boolean expired) {
@@ -372,7 +386,11 @@ final class Attempt {
         Action.Passed done = new Action.Passed(message.number(), users, notice);
         for (int again = 1; true; again++) {
             try {
-                Action.Done _ = store.execute(CommandId.NONE, done, DEADLINE);
+                if (done.notice().isEmpty()) {
+                    updates.commit(new Action.QueueUpdate(message.number(), users, true));
+                } else {
+                    Action.Done _ = store.execute(CommandId.NONE, done, DEADLINE);
+                }
                 return;
             } catch (StoreException e) {
                 if (e.kind() == StoreException.Kind.NOT_OPEN || again == INSIST_MAX) {

@@ -50,6 +50,13 @@ final class CanonicalLines extends InputStream {
             at = 0;
             filled = 0;
             for (int i = begun ? 0 : behindReturnPath(count); i < count; i++) {
+                int run = Octets.skipText(raw, i, count - 1) - i;
+                if (run > 0) {
+                    System.arraycopy(raw, i, block, filled, run);
+                    filled += run;
+                    i += run;
+                    before = raw[i - 1];
+                }
                 byte octet = raw[i];
                 if (octet == '\r' || (octet == '\n' && before != '\r')) {
                     block[filled++] = '\r';

@@ -31,7 +31,6 @@ import org.posthouse.mailstore.Queued;
 final class Expansion {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-    private static final String LOOP = "X-Posthouse-Loop";
 
     /// An attribute of a recipient: the name of the further user's forward that led to it.
     private static final String VIA = "via";
@@ -45,6 +44,7 @@ final class Expansion {
     private final Action.Onward whom;
     private final Redirect redirect;
     private final StoredHeader header;
+    private final LoopField loopField;
 
     Expansion(MailStore store, Redirects redirects, Queued message, Action.Onward whom) throws IOException {
         this.store = store;
@@ -53,6 +53,7 @@ final class Expansion {
         this.whom = whom;
         this.redirect = Redirect.of(whom.user()).orElseThrow();
         this.header = new StoredHeader(store, message);
+        this.loopField = LoopField.of(redirect.name());
     }
 
     /// @param atList hears that a list takes the message, while that is still in the queue
@@ -105,8 +106,8 @@ final class Expansion {
     }
 
     private Optional<String> obstacle(Expanded behind, List<String> recipients) throws IOException {
-        if (header.values(LOOP).contains(loopMark())) {
-            return Optional.of("it has been here before (a loop)");
+        if (loopField.isIn(header)) {
+            return Optional.of(LoopField.LOOP);
         }
         if (!header.whole() && !redirect.relays()) {
             return Optional.of("its header is too long");
@@ -130,7 +131,7 @@ final class Expansion {
 
     private Action.Enqueue forwarded(Expanded behind, List<String> recipients) throws IOException {
         String sender = redirect.kind() == Redirect.Kind.BOUNCE ? "" : message.sender();
-        return copy(sender, loopField(), _ -> false, onward(behind, recipients), message.attributes());
+        return copy(sender, loopField.line(), _ -> false, onward(behind, recipients), message.attributes());
     }
 
     /// Notifications name the address that the sender wrote to.
@@ -150,7 +151,7 @@ final class Expansion {
         Attributes attributes = message.attributes().without(Dsn.RET, Dsn.ENVID, Attributes.FORGED);
         return copy(
                 list.ownerAddress(),
-                loopField() + ListFields.of(list),
+                loopField.line() + ListFields.of(list),
                 ListFields::isOne,
                 members.stream()
                         .map(each -> recipient(behind, member(behind, each), each, Attributes.NONE))
@@ -219,16 +220,7 @@ final class Expansion {
         return parent.split("\\.", 2)[0] + "." + hash(parent + " " + purpose);
     }
 
-    private String loopField() {
-        return LOOP + ": " + loopMark() + "\r\n";
-    }
-
-    /// ASCII, whatever the address is.
-    private String loopMark() {
-        return hash(redirect.name());
-    }
-
-    private static String hash(String text) {
+    static String hash(String text) {
         return Long.toUnsignedString(
                 UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits(),
                 Character.MAX_RADIX);

@@ -2,6 +2,7 @@ package org.posthouse.transport;
 
 import java.io.IOException;
 import org.posthouse.mail.BlockOutput;
+import org.posthouse.mail.Octets;
 
 /// Says a message to a server but for its last line, without which the server has nothing: after DATA with doubled
 /// dots (RFC 5321 section 4.5.2), or as one chunk (RFC 3030).
@@ -43,6 +44,7 @@ final class MessageData extends BlockOutput {
                 server.say(bytes, from, i + 1 - from);
                 from = i;
             }
+            i = Octets.skipText(bytes, i, offset + length - 1);
             before = bytes[i];
         }
         server.say(bytes, from, offset + length - from);

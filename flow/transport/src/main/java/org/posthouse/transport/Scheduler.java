@@ -213,9 +213,8 @@ final class Scheduler implements AutoCloseable {
 
     /// The message as it is now; empty if it was delivered there, deleted or held meanwhile.
     private Optional<Queued> current(DeliverySchedule.Key key) {
-        return store.deliveries().queued(key.number() - 1, 1).stream()
-                .filter(found -> unheld(found).anyMatch(each -> key(found, each).equals(key)))
-                .findFirst();
+        return store.deliveries().queued(key.number()).filter(found -> unheld(found)
+                .anyMatch(each -> key(found, each).equals(key)));
     }
 
     private static Stream<Action.Onward> unheld(Queued message) {

@@ -21,22 +21,21 @@ final class StoredHeader {
 
     private final MailStore store;
     private final Queued message;
+    private final byte[] begin;
     private final Headers fields;
     private final boolean whole;
 
     StoredHeader(MailStore store, Queued message) throws IOException {
         this.store = store;
         this.message = message;
-        byte[] begin = read(FIRST_BYTES);
-        if (!holdsHeader(begin)) {
-            begin = read(BYTES_MAX);
-        }
+        byte[] first = read(FIRST_BYTES);
+        begin = holdsHeader(first) ? first : read(BYTES_MAX);
         whole = holdsHeader(begin);
         fields = Headers.of(begin);
     }
 
     private byte[] read(int bytesMax) throws IOException {
-        try (InputStream in = open()) {
+        try (InputStream in = stored()) {
             return in.readNBytes(bytesMax);
         }
     }
@@ -60,6 +59,10 @@ final class StoredHeader {
 
     /// The message as it is.
     InputStream open() {
+        return begin.length == message.length() ? new ByteArrayInputStream(begin) : stored();
+    }
+
+    private InputStream stored() {
         return new BodyStream(store.bodies().open(message.bodyId()), message.length());
     }
 

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.directory.Redirects;
 import org.posthouse.dns.DnsClient;
@@ -112,8 +113,18 @@ public final class Transport implements AutoCloseable {
                 new Chore("reports-" + virtualServer, LOOK_EVERY, owner, () -> reports.send(owner)),
                 new Chore("mta-sts-" + virtualServer, LOOK_EVERY, owner, () -> policies.renew(owner)));
         DeliveryNotices notices = new DeliveryNotices(postmaster, redirects);
+        QueueUpdates updates =
+                new QueueUpdates(store, () -> redirects.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL);
         Attempt.Tools tools = new Attempt.Tools(
-                store, addresses, redirects, new Onward(store, ways, redirects), outside, notices, keys, replies);
+                store,
+                updates,
+                addresses,
+                redirects,
+                new Onward(store, ways, redirects),
+                outside,
+                notices,
+                keys,
+                replies);
         this.scheduler =
                 new Scheduler(virtualServer, store, new Deliveries(tools, settings), connections, settings, clock);
         this.control = new QueueControl(virtualServer, tools, scheduler);

@@ -61,14 +61,15 @@ abstract class MailFlowFixture extends DirectoryFixture {
 
             @Override
             public Action.Delivered enqueue(MailStore store, Action.Enqueue mail, Duration deadline) {
-                return Outgoing.super.enqueue(
-                        store,
-                        new Action.Enqueue(
-                                mail.local(),
-                                mail.sender(),
-                                mail.onward(),
-                                mail.attributes().with(verdict)),
-                        deadline);
+                return new DirectRelay(Outgoing.NONE, () -> image.featureLevel())
+                        .enqueue(
+                                store,
+                                new Action.Enqueue(
+                                        mail.local(),
+                                        mail.sender(),
+                                        mail.onward(),
+                                        mail.attributes().with(verdict)),
+                                deadline);
             }
         };
         Listener.Plan plan = new Listener.Plan(

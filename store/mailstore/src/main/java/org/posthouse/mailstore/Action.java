@@ -103,6 +103,19 @@ public sealed interface Action<R> {
     /// @param notice for the sender
     record Note(long number, Noted what, List<String> users, Optional<Enqueue> notice) implements OfDelivery<Done> {}
 
+    /// Several [Note]s of [Noted#ASKED] and [Passed]s in one entry, all without notices. From feature level 22 on.
+    record UpdateQueue(List<QueueUpdate> updates) implements OfDelivery<Done> {}
+
+    /// @param passed whether it is a [Passed], or else a [Note]
+    record QueueUpdate(long number, List<String> users, boolean passed) {
+        /// The same as an action of its own.
+        public Action<Done> alone() {
+            return passed
+                    ? new Passed(number, users, Optional.empty())
+                    : new Note(number, Noted.ASKED, users, Optional.empty());
+        }
+    }
+
     /// Keeps small texts for a service, so that the next owner has them too ([Memos]). Who writes a table
     /// bounds it and clears it. `OVERLOADED` as long as a node has an earlier release.
     ///

@@ -2,6 +2,7 @@ package org.posthouse.mailstore;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.mailstore.apply.MailboxNameRules;
 import org.posthouse.mailstore.apply.TransportQueue;
@@ -26,6 +27,12 @@ public class DeliveryRecords {
                 .distinct()
                 .flatMap(name -> store.mailbox(target.user(), name).stream())
                 .anyMatch(mailbox -> store.deliveries().reached(mailbox.id(), deliveryId)));
+    }
+
+    /// The message of this number, while it is in the transport queue.
+    public Optional<Queued> queued(long number) {
+        return Optional.ofNullable(source.read(index -> index.get(Keys.transport(number))))
+                .map(value -> TransportQueue.decode(number, value));
     }
 
     /// What waits in the transport queue, in the order of its numbers, above one of these.

@@ -38,6 +38,7 @@ public final class OutgoingWay implements Supplier<WayOut> {
     private final Secrets secrets;
     private final Map<String, OAuthClient> oauthClients = new ConcurrentHashMap<>(); // by encrypted credentials
     private final AtomicBoolean warned = new AtomicBoolean();
+    private final ImageCache<WayOut> way = new ImageCache<>(this::load, System::nanoTime);
 
     public OutgoingWay(NodeSetup setup, Supplier<ClusterImage> image, Secrets secrets) {
         this.secrets = secrets;
@@ -59,13 +60,18 @@ public final class OutgoingWay implements Supplier<WayOut> {
     @Override
     public WayOut get() {
         try {
-            return setup.trial().isEmpty()
-                    ? of(image.get().settings().outgoing())
-                    : of(trial(setup.trial().get()));
+            return way.get(image.get());
         } catch (IOException | IllegalArgumentException e) {
             LOG.error("Cannot determine the outgoing route; mail stays queued: {}", e.toString());
             return WayOut.of(new WayOut.Mode.Kept());
         }
+    }
+
+    private WayOut load(ClusterImage current) throws IOException {
+        return of(
+                setup.trial().isEmpty()
+                        ? current.settings().outgoing()
+                        : trial(setup.trial().get()));
     }
 
     static OutgoingMail trial(Path file) throws IOException {

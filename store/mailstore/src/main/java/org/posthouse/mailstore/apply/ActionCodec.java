@@ -102,6 +102,7 @@ public final class ActionCodec {
     private static final int IMPORT = 40;
     private static final int RESTORE = 50;
     private static final int AS_READER = 60;
+    private static final int UPDATE_QUEUE = 70;
 
     private ActionCodec() {}
 
@@ -134,6 +135,7 @@ public final class ActionCodec {
                 notice(passed.notice(), asked, rest);
             }
             case Note note -> note(note, asked.octet(NOTE), rest);
+            case Action.UpdateQueue batch -> TransportQueue.encode(batch, asked.octet(UPDATE_QUEUE));
             case Action.Remember remember ->
                 Memos.encode(remember, asked.octet(remember.expected().isEmpty() ? REMEMBER : REMEMBER_IF));
             case Action.Import batch -> ImportActions.encode(batch, asked.octet(IMPORT), rest);
@@ -354,6 +356,7 @@ public final class ActionCodec {
             case Action.Import batch ->
                 ImportActions.bodyBytes(batch) + FRAME_BYTES * batch.messages().size();
             case Action.MoveMail move -> MoveCodec.bodyBytes(move.step());
+            case Action.UpdateQueue _ -> 0;
             case Action.Heard _, Action.Passed _, Action.Note _, Action.StoreFlags _, Action.Copy _, Action.Move _ -> 0;
             case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.OfMailboxes<?> _ -> 0;
             case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Undelete _, Action.Purge _ -> 0;
@@ -432,6 +435,7 @@ public final class ActionCodec {
             case REMEMBER -> Memos.decode(asked);
             case REMEMBER_IF -> new Action.Remember(asked.text(), Memos.texts(asked), Memos.texts(asked));
             case NOTE -> note(asked, rest);
+            case UPDATE_QUEUE -> TransportQueue.decodeUpdates(asked);
             case APPEND -> append(asked, rest);
             case REPLACE -> new Replace(asked.number(), asked.number(), append(asked, rest));
             case STORE -> store(asked);

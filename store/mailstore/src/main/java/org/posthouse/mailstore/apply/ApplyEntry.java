@@ -120,6 +120,10 @@ public final class ApplyEntry {
                 yield Memos.apply(work, remember);
             }
             case Action.Note note -> TransportQueue.note(work, note);
+            case Action.UpdateQueue batch -> {
+                batch.updates().forEach(update -> perform(work, update.alone()));
+                yield new Action.Done();
+            }
             case Action.Restore restore -> RestoreActions.apply(work, restore);
             case Action.Heard heard -> RetryDetection.heard(work, heard);
             case Action.Append append -> MessageActions.append(work, append);

@@ -169,6 +169,22 @@ public final class TransportQueue {
                 row.attributes());
     }
 
+    static Action.UpdateQueue decodeUpdates(ByteReader in) {
+        List<Action.QueueUpdate> updates = new ArrayList<>();
+        for (int left = in.count(); left > 0; left--) {
+            updates.add(new Action.QueueUpdate(in.number(), ActionCodec.texts(in), in.flag()));
+        }
+        return new Action.UpdateQueue(updates);
+    }
+
+    static void encode(Action.UpdateQueue batch, ByteWriter out) {
+        out.number(batch.updates().size());
+        for (Action.QueueUpdate update : batch.updates()) {
+            ActionCodec.texts(update.users(), out.number(update.number()));
+            out.flag(update.passed());
+        }
+    }
+
     private static byte[] encode(Queued row) {
         ByteWriter out = new ByteWriter(256).text(row.deliveryId()).text(row.sender());
         out.number(row.bodyId()).number(row.length()).number(row.enteredMillis());

@@ -375,7 +375,7 @@ public final class Work {
             rows.delete(key);
             unlist(Keys.BODY_NUMBER, body.firstNumber(), bodyId);
             rows.writeLocal(Keys.summary(bodyId), null);
-            dropPlaces(bodyId);
+            dropPlaces(bodyId, body.length());
         }
     }
 
@@ -401,6 +401,19 @@ public final class Work {
                     keys[i],
                     values[i],
                     body.withReferences(body.references() + more[i]).encode());
+        }
+    }
+
+    /// Most bodies are one piece, which a look-up finds much faster than a scan.
+    private void dropPlaces(long bodyId, long length) {
+        byte[] key = Keys.place(bodyId, 0);
+        byte[] value = index.get(key);
+        Rows.Place first = value == null ? null : Rows.Place.decode(value);
+        if (first != null && first.length() == length) {
+            rows.writeLocal(key, null);
+            live(first, -1);
+        } else {
+            dropPlaces(bodyId);
         }
     }
 

@@ -4,10 +4,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The rows that every delivery reads and most write (user, name, mailbox, flags, session), as of the last batch, so
-/// that apply need not ask the index for them. Of the applying thread; other tables do not go through it.
+/// The rows that every delivery reads and most write (user, name, mailbox, flags, session, queue), as of the last
+/// batch, so that apply need not ask the index for them. Of the applying thread; other tables do not go through it.
 public final class HotRows {
     private static final int ROWS_MAX = 3000;
+    /// A queued message may have thousands of recipients.
+    private static final int QUEUED_BYTES_MAX = 1024;
 
     /// A key that can be looked up.
     public static final class Key {
@@ -39,7 +41,7 @@ public final class HotRows {
 
     private static boolean hot(byte[] key) {
         return switch (key[0]) {
-            case Keys.MAILBOX, Keys.NAME, Keys.USER, Keys.FLAGS, Keys.SESSION -> true;
+            case Keys.MAILBOX, Keys.NAME, Keys.USER, Keys.FLAGS, Keys.SESSION, Keys.TRANSPORT -> true;
             default -> false;
         };
     }
@@ -51,9 +53,7 @@ public final class HotRows {
         byte[] value = rows.get(key);
         if (value == null) {
             value = index.get(key.bytes);
-            if (value != null) {
-                rows.put(key, value);
-            }
+            written(key, value);
         }
         return value;
     }
@@ -61,7 +61,7 @@ public final class HotRows {
     /// A batch with this change of the row was written.
     public void written(Key key, byte[] value) {
         if (hot(key.bytes)) {
-            if (value == null) {
+            if (value == null || (key.bytes[0] == Keys.TRANSPORT && value.length > QUEUED_BYTES_MAX)) {
                 rows.remove(key);
             } else {
                 rows.put(key, value);

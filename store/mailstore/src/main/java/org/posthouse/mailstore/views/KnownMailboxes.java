@@ -80,6 +80,7 @@ public final class KnownMailboxes {
                             Action.Enqueue _,
                             Action.Passed _,
                             Action.Note _,
+                            Action.UpdateQueue _,
                             Action.Remember _,
                             Action.Remove _,
                             Action.Purge _,

@@ -1,0 +1,83 @@
+package org.posthouse.transport;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+
+/// Commits the progress of deliveries. Updates that arrive while an entry is in flight share the next one.
+final class QueueUpdates {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    /// Keeps an entry far below the size limit.
+    static final int RECIPIENTS_MAX = 1000;
+
+    private final MailStore store;
+    private final BooleanSupplier mayBatch;
+    private final Deque<Batch> batches = new ArrayDeque<>(); // guarded by this
+    private boolean committing; // guarded by this
+
+    private static final class Batch {
+        private final List<Action.QueueUpdate> updates = new ArrayList<>();
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private int recipients;
+    }
+
+    /// @param mayBatch whether every node can apply [Action.UpdateQueue]
+    QueueUpdates(MailStore store, BooleanSupplier mayBatch) {
+        this.store = store;
+        this.mayBatch = mayBatch;
+    }
+
+    /// Returns when the update is committed.
+    ///
+    /// @throws StoreException as [MailStore#execute] does
+    void commit(Action.QueueUpdate update) {
+        if (!mayBatch.getAsBoolean()) {
+            Action.Done _ = store.execute(CommandId.NONE, update.alone(), DEADLINE);
+            return;
+        }
+        try {
+            add(update).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof StoreException refusal ? refusal : e;
+        }
+    }
+
+    private synchronized CompletableFuture<Void> add(Action.QueueUpdate update) {
+        if (batches.isEmpty() || batches.getLast().recipients >= RECIPIENTS_MAX) {
+            batches.add(new Batch());
+        }
+        Batch batch = batches.getLast();
+        batch.updates.add(update);
+        batch.recipients += update.users().size();
+        if (!committing) {
+            committing = true;
+            Thread.ofVirtual().name("queue-updates").start(this::commitAll);
+        }
+        return batch.done;
+    }
+
+    private void commitAll() {
+        for (Batch batch = next(); batch != null; batch = next()) {
+            try {
+                Action.Done _ = store.execute(CommandId.NONE, new Action.UpdateQueue(batch.updates), DEADLINE);
+                batch.done.complete(null);
+            } catch (RuntimeException | Error e) { // its callers wait without a deadline of their own
+                batch.done.completeExceptionally(e);
+            }
+        }
+    }
+
+    private synchronized Batch next() {
+        committing = !batches.isEmpty();
+        return batches.poll();
+    }
+}
