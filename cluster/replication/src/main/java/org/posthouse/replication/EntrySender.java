@@ -23,6 +23,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
+import org.posthouse.replication.idle.HeartbeatBatcher;
+import org.posthouse.replication.idle.IdleFollower;
 
 /// A leader's sender of log entries to one follower.
 ///
@@ -34,6 +36,7 @@ import org.apache.ratis.util.Timestamp;
 ///   long as theirs, so nobody stands in the heir's way when the leader is lost. An heir that is late (it has moved
 ///   nowhere for a third of the shortest election timeout, or has yet to catch up) is not waited for.
 /// - **The others rest.** While the heir keeps up, no commit waits for them, and they get one message in 80 ms.
+/// - **It sleeps while the group is idle**, for as long as the [HeartbeatBatcher] sends its heartbeats.
 /// - **It has Ratis look** after a change of members whose new one is silent.
 /// - **It goes on after a failure.** Ratis starts another one for a member only; one that is being added, and is none
 ///   yet, would be sent nothing any more, and the change of members would never end.
@@ -50,6 +53,7 @@ final class EntrySender extends GrpcLogAppender {
     private static final long BACKLOG_REQUEST_BYTES = 256 << 10;
 
     private final Senders senders;
+    private final IdleFollower idle;
     private final Wakeup wakeup = new Wakeup();
     private final RefusalBackoff backoff = new RefusalBackoff();
     private final int entriesMax;
@@ -74,6 +78,7 @@ final class EntrySender extends GrpcLogAppender {
         readMax = RaftServerConfigKeys.Rpc.requestTimeout(properties);
         lateMillis = server.properties().minRpcTimeoutMs() / 3;
         senders = share().senders();
+        idle = new IdleFollower(this);
     }
 
     private SharedRpc.Share share() {
@@ -89,6 +94,16 @@ final class EntrySender extends GrpcLogAppender {
     /// Returns when it is stopped.
     @Override
     public void run() throws IOException {
+        HeartbeatBatcher batcher = share().rpc().batcher();
+        batcher.add(idle);
+        try {
+            sendUntilStopped();
+        } finally {
+            batcher.remove(idle);
+        }
+    }
+
+    private void sendUntilStopped() throws IOException {
         while (true) {
             try {
                 super.run();
@@ -211,6 +226,10 @@ final class EntrySender extends GrpcLogAppender {
             wait = super.getWaitTimeMs();
         }
         long end = getRaftLog().getNextIndex();
+        if (wait > 0 && idle.maySleep(end - 1)) {
+            heirBehind = false; // the time asleep is no delay of the heir's
+            return IdleFollower.OWN_HEARTBEAT_MILLIS;
+        }
         if (endBehindHeir() < end) {
             wait = Math.min(wait, Math.max(1, lateMillis - heirMoved.elapsedTimeMs()));
         }

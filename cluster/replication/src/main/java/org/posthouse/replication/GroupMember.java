@@ -74,7 +74,6 @@ public interface GroupMember extends ReplicatedLog {
     /// @param snapshotIndex index of the newest snapshot here, -1 for none; of a witness, of its mark: what is not
     ///     behind it may be gone
     /// @param logStartIndex first index still in the log here
-    /// @param followers on the leader, what it knows of each other member; else empty
     /// @param failure why this member is out of service (a damaged log, a failed disk), if it is
     record View(
             Optional<MemberId> leader,
@@ -86,23 +85,13 @@ public interface GroupMember extends ReplicatedLog {
             Position applied,
             long snapshotIndex,
             long logStartIndex,
-            List<Follower> followers,
+
             Optional<String> failure) {
 
         /// Of a member whose server does not run.
         static View stopped(Position applied, long snapshotIndex, String why) {
             return new View(
-                    Optional.empty(),
-                    false,
-                    0,
-                    List.of(),
-                    false,
-                    -1,
-                    applied,
-                    snapshotIndex,
-                    -1,
-                    List.of(),
-                    Optional.of(why));
+                    Optional.empty(), false, 0, List.of(), false, -1, applied, snapshotIndex, -1, Optional.of(why));
         }
     }
 

@@ -417,11 +417,17 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
         stuck.restartDue(leading.division(), self(), settings.limits().electionMax())
                 .ifPresent(how -> restart(leading.machine(), how));
         leading.succession().keepConnected();
-        for (Follower follower : leading.membership().followers()) {
+        for (Follower follower : followers()) {
             if (follower.lastHeardMillis() > SILENT_MILLIS) {
                 rpc.reconnect(RaftIds.peer(follower.id()), SILENT_RECONNECT);
             }
         }
+    }
+
+    /// Empty unless this member leads.
+    List<Follower> followers() {
+        Running now = running;
+        return now == null ? List.of() : now.membership().followers();
     }
 
     void returned(String node) {

@@ -115,7 +115,6 @@ public final class Membership {
                 applied,
                 snapshotIndex,
                 log.getStartIndex(),
-                followers(),
                 failure);
     }
 

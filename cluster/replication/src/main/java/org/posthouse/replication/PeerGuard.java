@@ -1,14 +1,12 @@
 package org.posthouse.replication;
 
 import java.security.cert.X509Certificate;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -16,13 +14,12 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps out whom [Settings.Tls#refusal] refuses after its connection was made: TLS looks at a certificate once for
 /// each connection, and not at all when a session is resumed, and members keep theirs for months.
-final class PeerGuard implements GrpcServices.Customizer, ServerInterceptor {
+final class PeerGuard implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(PeerGuard.class);
 
     private final Function<X509Certificate, Optional<String>> refusal;
@@ -30,11 +27,6 @@ final class PeerGuard implements GrpcServices.Customizer, ServerInterceptor {
 
     PeerGuard(Function<X509Certificate, Optional<String>> refusal) {
         this.refusal = refusal;
-    }
-
-    @Override
-    public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-        return builder.intercept(this);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.posthouse.replication;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 /// Ratis' own code runs instead. Durability and consistency must never depend on a patch.
 final class RatisPatches {
     private static final Logger LOG = LoggerFactory.getLogger(RatisPatches.class);
+
+    /// Ratis signals each commit, snapshot and stop, yet polls every 100 ms.
+    private static final Duration APPLIER_POLL = Duration.ofSeconds(2);
 
     /// Replaced only by tests.
     static volatile RatisPatches current = new RatisPatches(member -> member.setAccessible(true));
@@ -51,7 +55,7 @@ final class RatisPatches {
         attempt(Patch.WAKEUP, () -> {
             Object updater = ((Supplier<?>) read(division, "state", "stateMachineUpdater")).get();
             AwaitForSignal before = (AwaitForSignal) read(updater, "awaitForSignal");
-            field(updater, "awaitForSignal").set(updater, new Wakeup());
+            field(updater, "awaitForSignal").set(updater, new Wakeup(APPLIER_POLL));
             before.signal();
         });
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,6 +21,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -50,6 +52,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
+import org.posthouse.replication.idle.BatchReceiver;
+import org.posthouse.replication.idle.HeartbeatBatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +69,7 @@ public final class SharedRpc implements ServerFactory {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRpc.class);
     private static final Duration REFUSED_RECONNECT = Duration.ofSeconds(1);
     private static final Duration SILENT_RECONNECT = Duration.ofSeconds(10);
+    private static final Duration GREET_AGAIN = Duration.ofSeconds(4);
     private static final Duration PORT_CLOSE_MAX = Duration.ofSeconds(1);
     /// How long a silent leader is given to vote.
     private static final Duration SILENT_VOTE = Duration.ofMillis(100);
@@ -73,6 +78,10 @@ public final class SharedRpc implements ServerFactory {
     private final Map<RaftGroupId, EntryReceiver> servers = new ConcurrentHashMap<>();
     /// When a connection was last replaced ([System#nanoTime]).
     private final Map<RaftPeerId, Long> reconnected = new ConcurrentHashMap<>();
+    /// When a peer was last greeted on its present connection.
+    private final Map<RaftPeerId, Long> greeted = new ConcurrentHashMap<>();
+
+    private final HeartbeatBatcher batcher;
     private final GrpcServicesImpl grpc;
     private final Duration silentAfter;
 
@@ -82,8 +91,14 @@ public final class SharedRpc implements ServerFactory {
         if (settings.tls().isPresent()) {
             Settings.Tls tls = settings.tls().get();
             GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.key(), TlsMaterial.trust(tls), true));
-            GrpcConfigKeys.Server.setServicesCustomizer(parameters, new PeerGuard(tls.refusal()));
         }
+        Optional<PeerGuard> guard = settings.tls().map(tls -> new PeerGuard(tls.refusal()));
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> {
+            guard.ifPresent(builder::intercept);
+            return builder.addService(BatchReceiver.service(this::appendEntriesAsync));
+        });
+        batcher = new HeartbeatBatcher(
+                silentAfter.dividedBy(2), GrpcUtil.buildSslContextForClient(GrpcConfigKeys.TLS.conf(parameters)));
         RaftServer router = new RpcRouter(
                 RaftPeerId.valueOf(settings.node()),
                 RatisProperties.ofEndpoint(settings.limits(), settings.host(), settings.port()),
@@ -107,7 +122,12 @@ public final class SharedRpc implements ServerFactory {
         }
         SharedRpc rpc = new SharedRpc(settings);
         rpc.grpc.start();
+        rpc.batcher.start();
         return rpc;
+    }
+
+    HeartbeatBatcher batcher() {
+        return batcher;
     }
 
     int port() {
@@ -121,17 +141,27 @@ public final class SharedRpc implements ServerFactory {
     ///
     /// @param pause at most one new connection in this time
     void reconnect(RaftPeerId peer, Duration pause) {
-        long now = System.nanoTime();
-        Long last = reconnected.get(peer);
-        if (last != null && now - last < pause.toNanos()) {
-            return;
-        }
-        boolean mine = last == null ? reconnected.putIfAbsent(peer, now) == null : reconnected.replace(peer, last, now);
-        if (mine) {
+        if (claim(reconnected, peer, pause)) {
+            greeted.remove(peer);
             // Ending the old channel may take seconds.
             Thread.ofVirtual().name("reconnect-" + peer).start(() -> grpc.getProxies()
                     .resetProxy(peer));
         }
+    }
+
+    /// Whether the caller is to greet a peer now. All groups share the connection, so one greeting is enough.
+    public boolean claimGreeting(RaftPeerId peer) {
+        return claim(greeted, peer, GREET_AGAIN);
+    }
+
+    /// True for one caller in each pause.
+    private static boolean claim(Map<RaftPeerId, Long> times, RaftPeerId peer, Duration pause) {
+        long now = System.nanoTime();
+        Long last = times.get(peer);
+        if (last != null && now - last < pause.toNanos()) {
+            return false;
+        }
+        return last == null ? times.putIfAbsent(peer, now) == null : times.replace(peer, last, now);
     }
 
     /// Lets a server be called. One that hears its leader while it starts takes half of it in (Ratis 3.3.0: an
@@ -152,6 +182,7 @@ public final class SharedRpc implements ServerFactory {
     /// Frees the port. Ratis then gives each channel to a peer that does not answer 3 s to end in order, one after
     /// the other; nobody has to wait for that.
     void close() {
+        batcher.close();
         Thread closing = Thread.ofPlatform()
                 .daemon()
                 .name("replication-port-close")

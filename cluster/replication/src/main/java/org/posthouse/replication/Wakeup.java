@@ -1,5 +1,6 @@
 package org.posthouse.replication;
 
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
@@ -9,8 +10,16 @@ import org.apache.ratis.util.AwaitForSignal;
 final class Wakeup extends AwaitForSignal {
     private final Semaphore signals = new Semaphore(0);
 
+    private final long waitNanosMin;
+
     Wakeup() {
+        this(Duration.ZERO);
+    }
+
+    /// @param waitMin shorter waits last this long: for a thread that polls only in case a signal is lost
+    Wakeup(Duration waitMin) {
         super("wakeup");
+        waitNanosMin = waitMin.toNanos();
     }
 
     @Override
@@ -21,7 +30,7 @@ final class Wakeup extends AwaitForSignal {
 
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
-        boolean signalled = signals.tryAcquire(time, unit);
+        boolean signalled = signals.tryAcquire(Math.max(waitNanosMin, unit.toNanos(time)), TimeUnit.NANOSECONDS);
         signals.drainPermits();
         return signalled;
     }

@@ -45,7 +45,7 @@ class MembershipTest {
             d.join();
             change(a, a.voter(), b.voter(), c.voter(), d.listener());
             Wait.until("the listener to be filled", () -> d.ledger.count() == 200);
-            assertThat(a.member.view().followers())
+            assertThat(((HostedGroup) a.member).followers())
                     .extracting(GroupMember.Follower::id)
                     .contains(d.id());
 

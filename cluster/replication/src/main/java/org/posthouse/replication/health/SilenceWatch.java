@@ -1,7 +1,9 @@
 package org.posthouse.replication.health;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.WeakHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.posthouse.replication.HostedGroup;
@@ -24,10 +26,16 @@ public final class SilenceWatch {
     private final Supplier<Iterable<HostedGroup>> groups;
     private final Silence silence;
     private final Thread thread;
+    private final long electionMillis;
+
+    /// Until when ([System#nanoTime]) a group's leader cannot have been silent for too long.
+    private final Map<HostedGroup, Long> due = new WeakHashMap<>();
+
     private volatile boolean stopped;
 
     private SilenceWatch(Supplier<Iterable<HostedGroup>> groups, RaftLimits limits) {
         this.groups = groups;
+        this.electionMillis = limits.electionMin().toMillis();
         this.silence =
                 new Silence(limits.silence().toMillis(), limits.electionMin().toMillis() / 6, System.nanoTime());
         // A platform thread: native calls elsewhere may hold all carriers of virtual threads for a while.
@@ -54,7 +62,7 @@ public final class SilenceWatch {
             pause = LOOK_MILLIS_MAX;
             for (HostedGroup group : groups.get()) {
                 try {
-                    pause = Math.min(pause, look(group));
+                    pause = Math.min(pause, lookIfDue(group));
                 } catch (RuntimeException e) {
                     LOG.warn("{}: leader liveness check failed", group.group(), e);
                 }
@@ -63,12 +71,22 @@ public final class SilenceWatch {
         }
     }
 
+    private long lookIfDue(HostedGroup group) {
+        long now = System.nanoTime();
+        long left = (due.getOrDefault(group, now) - now) / 1_000_000;
+        if (left <= 0) {
+            left = look(group);
+            due.put(group, now + left * 1_000_000);
+        }
+        return left;
+    }
+
     /// @return when to look again, in milliseconds
     private long look(HostedGroup group) {
         Optional<Succession> succession = group.succession();
         OptionalLong silent = succession.map(Succession::leaderSilentMillis).orElse(OptionalLong.empty());
         if (silent.isEmpty()) {
-            return LOOK_MILLIS_MAX;
+            return electionMillis; // it becomes the successor only by hearing from a leader
         }
         long left = silence.leftMillis(silent.getAsLong(), System.nanoTime());
         if (left > 0) {

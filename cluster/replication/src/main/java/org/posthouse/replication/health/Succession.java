@@ -235,8 +235,9 @@ public final class Succession {
                 || voters.stream().noneMatch(member -> member.id().equals(self))) {
             return;
         }
+        SharedRpc rpc = ((SharedRpc.Share) server.getServerRpc()).rpc();
         for (Member member : voters) {
-            if (!member.id().equals(self)) {
+            if (!member.id().equals(self) && rpc.claimGreeting(RaftIds.peer(member.id()))) {
                 Thread.ofVirtual().name("greet-" + member.id()).start(() -> greet(RaftIds.peer(member.id())));
             }
         }
