@@ -42,6 +42,8 @@ public final class Heartbeats implements LinkService, AutoCloseable {
     private final Supplier<Optional<String>> coordinator;
     private final LongFunction<SortedMap<String, Facts.FrontEnd>> frontEnds;
     private final Set<String> strangers = ConcurrentHashMap.newKeySet();
+    private final HeartbeatCodec writer = new HeartbeatCodec();
+    private final Map<String, HeartbeatCodec> readers = new ConcurrentHashMap<>(); // by peer
     private final NudgedLoop sending = new NudgedLoop("heartbeats", HeartbeatTable.HEARTBEAT_MILLIS, this::beat);
     private final ReentrantLock lock = new ReentrantLock();
     private final HeartbeatExchange exchange = new HeartbeatExchange(millis()); // under lock, as all below
@@ -91,7 +93,7 @@ public final class Heartbeats implements LinkService, AutoCloseable {
 
     private void send(HeartbeatExchange.Send send) {
         Opening head = new Opening(KIND, new TreeMap<>(Map.of(CLUSTER_FIELD, cluster)));
-        byte[] message = Json.bytes(send.heartbeat());
+        byte[] message = writer.write(send.heartbeat());
         List<Link> receivers = send.only()
                 .map(node -> links.link("node:" + node).stream().toList())
                 .orElseGet(links::standing);
@@ -116,7 +118,8 @@ public final class Heartbeats implements LinkService, AutoCloseable {
             return;
         }
         try {
-            Facts.Heartbeat heartbeat = Json.read(message, Facts.Heartbeat.class);
+            Facts.Heartbeat heartbeat = readers.computeIfAbsent(from.peer(), _ -> new HeartbeatCodec())
+                    .read(message);
             if (from.peer().equals("node:" + heartbeat.node())) {
                 note(heartbeat.node(), from.certificate());
                 change(() -> exchange.heard(heartbeat, millis()));

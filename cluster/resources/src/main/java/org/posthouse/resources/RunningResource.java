@@ -3,6 +3,7 @@ package org.posthouse.resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceType;
@@ -68,6 +69,22 @@ final class RunningResource {
                 running.put(each.name(), each);
             }
         }
+    }
+
+    static SortedMap<String, ResourceState> states(SortedMap<String, RunningResource> running) {
+        SortedMap<String, ResourceState> states = new TreeMap<>();
+        running.forEach((name, each) -> states.put(name, each.state));
+        return states;
+    }
+
+    /// Whether a step is under way.
+    boolean pending() {
+        return restartAt < 0 && (state == ResourceState.ONLINE_PENDING || state == ResourceState.OFFLINE_PENDING);
+    }
+
+    /// Whether it is opened and offline, with nothing left to do.
+    boolean atRest() {
+        return usable && state == ResourceState.OFFLINE && !inUse();
     }
 
     /// Whether anything of it may be at work here.

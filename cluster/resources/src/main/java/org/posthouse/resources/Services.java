@@ -46,7 +46,7 @@ public final class Services implements AutoCloseable {
     /// Runs steps and checks, each on a thread of its own.
     public interface Threads {
         /// Of the system: a check must not wait behind mail, nor fail for it.
-        Threads OWN = (name, work) -> Thread.ofPlatform().daemon().name(name).start(work);
+        Threads OWN = new ReusedThreads();
 
         /// Returns at once.
         void start(String name, Runnable work);
@@ -64,6 +64,7 @@ public final class Services implements AutoCloseable {
     private final SortedSet<String> opening = new TreeSet<>();
     private VirtualServer image;
     private ResourceOpener opener;
+    private boolean leased; // whether any resource has ever needed the node lease
     private boolean open;
     private boolean closed;
     private Runnable whenSettled;
@@ -87,6 +88,7 @@ public final class Services implements AutoCloseable {
         try {
             image = wanted;
             opener = by;
+            wanted.resources().values().forEach(resource -> leased |= by.needsLease(resource));
             RunningResource.rename(running, wanted);
             running.values().removeIf(each -> {
                 boolean stays = each.is(wanted.resources().get(each.name()));
@@ -221,7 +223,8 @@ public final class Services implements AutoCloseable {
         boolean again = true;
         while (again) {
             again = false;
-            for (ResourceActions.Action action : ResourceActions.next(image, stateMap(), open, opener.barred(image))) {
+            var states = RunningResource.states(running);
+            for (ResourceActions.Action action : ResourceActions.next(image, states, open, opener.barred(image))) {
                 RunningResource each = running.get(action.resource());
                 if (each != null && each.usable) {
                     again |= begin(each, action.online());
@@ -234,9 +237,7 @@ public final class Services implements AutoCloseable {
             }
         }
         letGo();
-        boolean pending = running.values().stream()
-                .anyMatch(each -> each.restartAt < 0
-                        && (each.state == ResourceState.ONLINE_PENDING || each.state == ResourceState.OFFLINE_PENDING));
+        boolean pending = running.values().stream().anyMatch(RunningResource::pending);
         if (!pending) {
             Runnable done = whenSettled;
             whenSettled = null;
@@ -355,7 +356,7 @@ public final class Services implements AutoCloseable {
         boolean missing = false;
         lock.lock();
         try {
-            if (image == null || closed) {
+            if (image == null || closed || standingBy()) {
                 return;
             }
             long now = clock.getAsLong();
@@ -379,6 +380,15 @@ public final class Services implements AutoCloseable {
             threads.start("open-" + virtualServer, this::openMissing);
         }
         hung.ifPresent(halt);
+    }
+
+    /// Whether everything is opened and offline, and stays so until the gate or the image changes.
+    private boolean standingBy() {
+        return !open
+                && whenSettled == null
+                && leaving.isEmpty()
+                && running.size() == image.resources().size()
+                && running.values().stream().allMatch(RunningResource::atRest);
     }
 
     private void tick(RunningResource each, long now) {
@@ -536,9 +546,11 @@ public final class Services implements AutoCloseable {
             if (image == null || closed) {
                 return;
             }
-            List<RunningResource> needing = Stream.concat(running.values().stream(), leaving.stream())
-                    .filter(each -> opener.needsLease(each.wanted))
-                    .toList();
+            List<RunningResource> needing = !leased
+                    ? List.of()
+                    : Stream.concat(running.values().stream(), leaving.stream())
+                            .filter(each -> opener.needsLease(each.wanted))
+                            .toList();
             if (!needing.isEmpty()) {
                 step();
             }
@@ -552,16 +564,10 @@ public final class Services implements AutoCloseable {
 
     // ---- what others are told
 
-    private SortedMap<String, ResourceState> stateMap() {
-        SortedMap<String, ResourceState> states = new TreeMap<>();
-        running.forEach((name, each) -> states.put(name, each.state));
-        return states;
-    }
-
     public SortedMap<String, ResourceState> states() {
         lock.lock();
         try {
-            return stateMap();
+            return RunningResource.states(running);
         } finally {
             lock.unlock();
         }

@@ -17,6 +17,7 @@ public final class LeaseMachine {
     private final LeaseBook book;
     private final SortedMap<String, Long> answered = new TreeMap<>();
     private ClusterImage image = ClusterImage.EMPTY;
+    private boolean needed; // by that image
     private List<Facts.Heartbeat> waiting = List.of();
 
     /// What happened.
@@ -55,16 +56,22 @@ public final class LeaseMachine {
     }
 
     private List<Effect> begin(Round round) {
+        if (!image.equals(round.image())) {
+            needed = needed(round.image());
+        }
         image = round.image();
-        boolean needed = shared()
-                || image.virtualServers().values().stream()
-                        .anyMatch(server -> !ResourceTypes.leased(image, server).isEmpty());
         waiting = round.peers().values().stream()
                 .filter(word -> needed
                         && answered.getOrDefault(word.node(), -1L)
                                 != word.lease().saidAt())
                 .toList();
         return waiting.isEmpty() ? List.of() : List.of(new ConfirmLeadership());
+    }
+
+    private static boolean needed(ClusterImage image) {
+        return image.virtualServers().values().stream()
+                .anyMatch(server -> server.shared().isPresent()
+                        || !ResourceTypes.leased(image, server).isEmpty());
     }
 
     private List<Effect> answer(long now) {

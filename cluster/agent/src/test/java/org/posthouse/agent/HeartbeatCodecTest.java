@@ -1,0 +1,55 @@
+package org.posthouse.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.node.LeaseWord;
+
+class HeartbeatCodecTest {
+    private final HeartbeatCodec reader = new HeartbeatCodec();
+
+    private static Facts.Heartbeat heartbeat(long time, long applied, String... names) {
+        SortedMap<String, Facts.Membership> groups = new TreeMap<>();
+        for (String name : names) {
+            groups.put(
+                    name,
+                    new Facts.Membership(
+                            1, true, Optional.empty(), 0, 9, applied, List.of(), false, new TreeMap<>(), 0));
+        }
+        return new Facts.Heartbeat("n1", 1, 7, time, groups, 3, new LeaseWord(time, new TreeMap<>()));
+    }
+
+    @Test
+    void agreesWithPlainJsonWhetherOrNotGroupsChange() throws IOException {
+        HeartbeatCodec writer = new HeartbeatCodec();
+        for (Facts.Heartbeat each : List.of(
+                heartbeat(1, 1),
+                heartbeat(2, 1, "groups"),
+                heartbeat(30, 1, "groups"),
+                heartbeat(31, 2, "groups"),
+                heartbeat(32, 2, "groups", "vs2"),
+                heartbeat(33, 2, "groups", "vs2"),
+                heartbeat(34, 2, "groups"),
+                heartbeat(35, 2))) {
+            assertThat(writer.write(each)).isEqualTo(Json.bytes(each));
+            assertThat(reader.read(Json.bytes(each))).isEqualTo(each);
+        }
+    }
+
+    @Test
+    void unchangedGroupsAreNotParsedAgainButTheRestIs() throws IOException {
+        Facts.Heartbeat first = reader.read(Json.bytes(heartbeat(1, 1, "vs1")));
+        byte[] next = Json.bytes(heartbeat(200, 1, "vs1"));
+        assertThat(reader.read(next).groups()).isSameAs(first.groups());
+        assertThatThrownBy(() -> reader.read(Arrays.copyOf(next, next.length - 1)))
+                .isInstanceOf(IOException.class);
+    }
+}
