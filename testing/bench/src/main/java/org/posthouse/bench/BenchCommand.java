@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
             ImapBench.class,
             ReplicationBench.class,
             ScaleBench.class,
+            FirstMinuteBench.class,
             Pop3Bench.class,
             NewsBench.class,
             BackupBench.class,

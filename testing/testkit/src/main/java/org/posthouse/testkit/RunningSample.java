@@ -60,7 +60,11 @@ public final class RunningSample extends RunningCluster {
 
     /// Starts a cluster in this folder, which is made or must be empty; returns when mail can be sent and read.
     public static RunningSample start(Path folder, Layout layout) throws IOException {
-        Path root = launcher().orElseThrow(() -> new IOException(missing().orElseThrow()));
+        return startFrom(launcher().orElseThrow(() -> new IOException(missing().orElseThrow())), folder, layout);
+    }
+
+    /// The same with the built release in another folder.
+    public static RunningSample startFrom(Path root, Path folder, Layout layout) throws IOException {
         Files.createDirectories(folder);
         RunningSample cluster = new RunningSample(root, folder.toRealPath(), layout, freeBasePort(layout));
         cluster.endsWithThisProcess();
