@@ -185,7 +185,7 @@ public final class NodeProcess {
     }
 
     private static void awaitEnd(NodeSetup setup, NodeAgent agent, Runnable afterwards) throws InterruptedException {
-        WarmUp.later(setup);
+        WarmUp.later(setup, agent::image);
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

@@ -21,6 +21,7 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.machine.SampleCluster.ClientPorts;
+import org.posthouse.services.protocol.WarmUp;
 import picocli.CommandLine.Command;
 
 /// `posthouse rehearse`: what the launcher runs once after a build, so that the JVM can write its AOT cache (JEP 514):
@@ -50,6 +51,7 @@ final class RehearseCommand implements Callable<Integer> {
             var sample = new SampleCluster(
                     "rehearsal", UUID.randomUUID(), System.currentTimeMillis(), freeBasePort(), 3, 1, 1, 1, List.of());
             rehearse(ClusterFolder.create(dir.resolve("data"), sample));
+            WarmUp.run(dir.resolve("warm-up")); // also waits for one that a node has begun
         } finally {
             ClusterFolder.delete(dir);
         }
@@ -74,6 +76,7 @@ final class RehearseCommand implements Callable<Integer> {
                         USER,
                         "Subject: " + i + "\r\n\r\n" + ("rehearsal ".repeat(20) + "\r\n").repeat(5));
             }
+            WebProbe web = new WebProbe(folder.sample().httpsPort("f1"), USER, SampleCluster.PASSWORD, WITHIN);
             try (MailProbe.Session session = probe.imap(ports.imap())) {
                 session.say("LOGIN " + USER + " " + SampleCluster.PASSWORD);
                 session.say("SELECT INBOX");
@@ -82,6 +85,7 @@ final class RehearseCommand implements Callable<Integer> {
                     for (String command : COMMANDS) {
                         session.say(command);
                     }
+                    web.sendAndRead(USER);
                 }
             }
             status(folder);
@@ -108,6 +112,7 @@ final class RehearseCommand implements Callable<Integer> {
         for (int i = 0; i < BASE_PORTS_TRIED; i++) {
             int base = 20_000 + i * 1000;
             if (free("127.0.0.1", base + 25)
+                    && free("127.0.0.1", base + 443)
                     && HOSTS.stream().allMatch(host -> free(host, base + 800) && free(host, base + 25))) {
                 return base;
             }

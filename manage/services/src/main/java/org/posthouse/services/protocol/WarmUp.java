@@ -2,13 +2,19 @@ package org.posthouse.services.protocol;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.posthouse.directory.ScramCredential;
-import org.posthouse.directory.StoredPassword;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.imap.ImapSettings;
@@ -17,6 +23,7 @@ import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
 import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.Processors;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
@@ -39,6 +46,8 @@ public final class WarmUp {
     private static final String USER = NAME + "@example.org";
     private static final long AFTER_SECONDS = Long.getLong("posthouse.warm-up.after", 15);
     private static final long APART_SECONDS = 3;
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+    private static final int PAUSES_MAX = 40;
     private static final int TIMES = 4;
     private static final int SESSIONS = 50;
     private static final int UNITS_EACH = 2; // its ticket, and one answer
@@ -51,15 +60,15 @@ public final class WarmUp {
     /// Some time after the start of a node's process; at once it would only be in the way. On a thread of its own: it
     /// keeps one busy for a second or two. Nodes that were started together on one machine do it one after the
     /// other, or they would not hear each other for lack of a processor.
-    public static void later(NodeSetup setup) {
+    public static void later(NodeSetup setup, Supplier<ClusterImage> image) {
         Executor own = Thread.ofPlatform().daemon().name(NAME)::start;
         own.execute(CipherSpeed::warmUp); // at once, since a node that starts usually has to catch up
         long after = AFTER_SECONDS + APART_SECONDS * Math.floorMod(setup.name().hashCode(), TIMES);
         CompletableFuture.delayedExecutor(after, TimeUnit.SECONDS, own).execute(() -> {
+            awaitTurn(() -> isHeir(setup, image.get()), Processors::busy, () -> LockSupport.parkNanos(PAUSE.toNanos()));
             long begun = System.nanoTime();
-            // Checking a password takes a second in a process that has never done it.
-            var _ = StoredPassword.of(NAME, new byte[16], ScramCredential.saltOf("", ""));
             try {
+                checkPassword();
                 run(setup.folder().resolve(NAME));
                 LOG.info("{} is warmed up, after {} ms", setup.name(), (System.nanoTime() - begun) / 1_000_000);
             } catch (IOException | RuntimeException e) {
@@ -68,12 +77,30 @@ public final class WarmUp {
         });
     }
 
+    /// A node that is nobody's heir leaves busy processors to the mail, for two minutes at most.
+    static void awaitTurn(BooleanSupplier heir, BooleanSupplier busy, Runnable pause) {
+        for (int i = 0; i < PAUSES_MAX && !heir.getAsBoolean() && busy.getAsBoolean(); i++) {
+            pause.run();
+        }
+    }
+
+    private static boolean isHeir(NodeSetup setup, ClusterImage image) {
+        return image.virtualServers().values().stream()
+                .anyMatch(server -> server.permission().heir().equals(Optional.of(setup.name())));
+    }
+
+    /// That takes a second in a process that has never done it.
+    private static void checkPassword() {
+        new PasswordVerifier(System::nanoTime, new SecureRandom()).waste(NAME);
+    }
+
     /// The same for JMAP, when it is first used in the cluster: many never do.
     static void web(NodeSetup setup, JmapService service) {
         Thread.ofPlatform().daemon().name(NAME).start(() -> {
             long begun = System.nanoTime();
             try {
                 runWeb(setup.folder().resolve(NAME), service);
+                checkPassword();
                 LOG.info("JMAP is warmed up, after {} ms", (System.nanoTime() - begun) / 1_000_000);
             } catch (IOException | RuntimeException e) {
                 LOG.warn("JMAP could not warm up: the first failover to {} will take longer", setup.name(), e);
@@ -88,7 +115,7 @@ public final class WarmUp {
 
     /// @param folder for the mailbox; what is in it is deleted, before and after
     /// @throws IOException if it cannot be written to, or a session did not come to its end
-    static void run(Path folder) throws IOException {
+    public static void run(Path folder) throws IOException {
         inScratchStore(folder, login -> {
             LoginThrottle throttle = new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime);
             ImapServer server = new ImapServer(

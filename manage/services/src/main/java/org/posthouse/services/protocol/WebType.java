@@ -21,6 +21,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.dav.Dav;
 import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.Sending;
 import org.posthouse.jmap.SizeLimits;
 import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.contacts.JmapContacts;
@@ -57,6 +58,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
             .live();
 
     private final NodeSetup setup;
+    private final AtomicBoolean loaded = new AtomicBoolean();
     private final AtomicBoolean warm = new AtomicBoolean();
     private final MailServices mail;
     private final WebSending sending;
@@ -117,7 +119,18 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
 
     @Override
     public Resource open(ServiceContext context) {
+        if (!loaded.getAndSet(true)) {
+            Thread.ofPlatform().daemon().name("load-jmap").start(this::loadEngine);
+        }
         return new Web(context);
+    }
+
+    /// The first engine of a process is slow to build, and a new owner is announced only when it has one.
+    private void loadEngine() {
+        Writing writing = new Writing(new Sending(List::of, Optional::empty), InstantSource.system());
+        try (Jmap jmap = new Jmap(quotas, Optional::empty, writing)) {
+            jmap.add(JmapContacts.of(writing.blobs(), image));
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.webmail.JmapService;
@@ -19,6 +20,16 @@ class WarmUpTest {
         Files.createDirectories(folder.resolve("left/by/a/process")); // that was killed
         WarmUp.run(folder);
         assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
+    void onlyABusyNodeThatIsNoHeirWaitsAndNotForEver() {
+        AtomicInteger pauses = new AtomicInteger();
+        WarmUp.awaitTurn(() -> true, () -> true, pauses::incrementAndGet);
+        WarmUp.awaitTurn(() -> false, () -> false, pauses::incrementAndGet);
+        assertThat(pauses).hasValue(0);
+        WarmUp.awaitTurn(() -> false, () -> true, pauses::incrementAndGet);
+        assertThat(pauses).hasValue(40);
     }
 
     @Test
