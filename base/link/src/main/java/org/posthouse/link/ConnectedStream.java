@@ -41,6 +41,7 @@ final class ConnectedStream implements LinkStream {
     private long readTimeoutNanos;
     private long waitingSince; // nanoTime, while a reader waits
     private long silenceNanosMax; // 0 for ever
+    private boolean timedOut; // the last read, so the next wait will not be short either
     private boolean silentTooLong;
 
     private ArrayDeque<Frame> pending;
@@ -296,9 +297,10 @@ final class ConnectedStream implements LinkStream {
                 if (forever) {
                     readable.await();
                 } else if (left <= 0) {
+                    timedOut = true;
                     throw new SocketTimeoutException("stream read timed out");
                 } else {
-                    left = ShortWaits.await(link.lock(), readable, left, left == readTimeoutNanos);
+                    left = ShortWaits.await(link.lock(), readable, left, left == readTimeoutNanos && !timedOut);
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -308,6 +310,7 @@ final class ConnectedStream implements LinkStream {
     }
 
     private void consumed(int bytes) {
+        timedOut = false;
         arrivedBytes -= bytes;
         int more = remoteFinished || failure != null ? 0 : window.read(bytes, arrivedBytes == 0);
         if (more > 0) {

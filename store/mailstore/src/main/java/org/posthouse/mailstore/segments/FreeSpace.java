@@ -28,7 +28,9 @@ public final class FreeSpace {
         if (now - lookedNanos >= LOOK_NANOS) {
             lookedNanos = now;
             try {
-                free = Files.getFileStore(folder).getUsableSpace();
+                // Finding the file store reads the mount table, but only it tells a full disk from a failure.
+                long usable = folder.toFile().getUsableSpace();
+                free = usable > 0 ? usable : Files.getFileStore(folder).getUsableSpace();
             } catch (IOException e) {
                 // Not knowing is no reason to refuse mail; a write that fails will say so.
                 StorageGroup.LOG.warn("The free space of {} cannot be read.", folder, e);
