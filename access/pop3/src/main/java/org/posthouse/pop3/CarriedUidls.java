@@ -10,6 +10,7 @@ import java.util.stream.Gatherers;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.FolderFill;
 import org.posthouse.mailstore.MailStore;
 
 /// The UIDLs that messages had on an earlier server. They are metadata of the mailbox (RFC 5464), so they go where it
@@ -25,15 +26,20 @@ final class CarriedUidls {
     private final long mailboxId;
     private final String user;
     private final List<Annotation> entries;
+    private final long uidStep; // 0 unless a restore has raised the UIDs
     private Map<String, String> byOwn; // read when it is first needed
 
     CarriedUidls(MailStore store, long mailboxId, String user) {
         this.store = store;
         this.mailboxId = mailboxId;
         this.user = user;
-        this.entries = store.metadata().annotations(mailboxId, user).stream()
-                .filter(each -> each.entry().startsWith(ENTRIES))
-                .toList();
+        List<Annotation> all = store.metadata().annotations(mailboxId, user);
+        this.uidStep = all.stream()
+                .filter(each -> each.entry().equals(FolderFill.UID_STEP))
+                .mapToLong(each -> FolderFill.uidStep(each.value()))
+                .sum();
+        this.entries =
+                all.stream().filter(each -> each.entry().startsWith(ENTRIES)).toList();
     }
 
     /// RFC 1939 section 7.
@@ -44,7 +50,7 @@ final class CarriedUidls {
     }
 
     boolean any() {
-        return !entries.isEmpty();
+        return !entries.isEmpty() || uidStep > 0;
     }
 
     /// The same in every process.
@@ -62,7 +68,9 @@ final class CarriedUidls {
                     .filter(words -> words.length == 2 && valid(words[1]))
                     .forEach(words -> byOwn.put(words[0], words[1]));
         }
-        return byOwn.getOrDefault(own, own);
+        int dot = own.indexOf('.');
+        String first = uidStep == 0 ? own : (Long.parseLong(own, 0, dot, 10) % uidStep) + own.substring(dot);
+        return byOwn.getOrDefault(own, byOwn.getOrDefault(first, first));
     }
 
     /// Stores others in their place.

@@ -22,7 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Octets;
 import org.posthouse.mail.UidSet;
+import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FillStep;
+import org.posthouse.mailstore.FolderFill;
+import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.segments.BodyFrame;
 import org.posthouse.testkit.Pop3Client;
 import org.posthouse.testkit.Wait;
 
@@ -207,6 +212,32 @@ class TranscriptTest {
 
     private static UidlImport.Old old(String header, String uidl) {
         return new UidlImport.Old(UidlImport.fingerprint(header.getBytes(UTF_8)), uidl);
+    }
+
+    @Test
+    void aMaildropThatIsBeingRestoredWaitsAndThenHasItsUidls() throws IOException {
+        String user = server.user();
+        var inbox = new FillStep.EmptyFolder(FolderFill.prefix(user), "INBOX", "", Acl.NONE, 1, 3, false, 2, 0);
+        server.run(new Action.Restore(new FillStep.Outline(user, List.of(inbox), List.of(), List.of())));
+        byte[] text = ONE.getBytes(UTF_8);
+        for (long uid = 2; uid > 0; uid--) {
+            play("> USER " + user + "|> PASS se cret|+OK*|-ERR [SYS/TEMP]*");
+            server.run(new Action.ClaimRecent(server.inbox(user)));
+            var message = new FillStep.SavedMessage(
+                    uid,
+                    Flags.NONE,
+                    new Action.Stamp(7, 0),
+                    7,
+                    text.length,
+                    Hashes.crc32c(text),
+                    0,
+                    0,
+                    List.of(BodyFrame.compress(text)));
+            server.run(new Action.Restore(new FillStep.Fill(inbox.key(), uid, List.of(message))));
+            server.run(new Action.Restore(new FillStep.Reveal(inbox.key(), uid)));
+        }
+        assertThat(server.view(user).uid(0)).isGreaterThan(2);
+        play(login(user) + "> UIDL|+OK*|1 1.7|2 2.7|.");
     }
 
     @Test

@@ -16,7 +16,8 @@ import org.posthouse.cluster.change.UpdateRegistry;
 /// @param keyConfirmed whether the operator has shown a copy of the key
 /// @param backupFailure why the latest backup failed; `""` if it did not
 /// @param lockFailure why the latest backup could not extend its S3 object locks; `""` if it could
-/// @param restoring see [#restorePending]
+/// @param restoring see [#restoreUnfinished]
+/// @param restoreProgress of that restore, once users are served
 public record BackupStatus(
         String target,
         long since,
@@ -27,7 +28,8 @@ public record BackupStatus(
         long lastDrill,
         String drillFailure,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String lockFailure,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restoring) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restoring,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RestoreProgress> restoreProgress) {
     /// In the registry.
     public static final String TABLE = "backup";
 
@@ -53,6 +55,8 @@ public record BackupStatus(
         START,
         KEEP,
         KEEP_ALL_UNTIL,
+        /// The backup format of new places, if the operator has chosen one.
+        FORMAT,
         FINGERPRINT,
         CONFIRMED,
         LAST_BACKUP,
@@ -70,6 +74,8 @@ public record BackupStatus(
         RESTORER,
         RESTORING_CLUSTER,
         RESTORE_PENDING,
+        /// A [RestoreProgress].
+        RESTORE_PROGRESS,
         RESTORED_FROM;
 
         /// Its entry, if it is set.
@@ -113,18 +119,25 @@ public record BackupStatus(
                 Field.LAST_DRILL.number(image),
                 Field.DRILL_FAILURE.text(image),
                 Field.LOCK_FAILURE.text(image),
-                restorePending(image));
+                restoreUnfinished(image),
+                RestoreProgress.of(image).filter(_ -> !restorePending(image)));
     }
 
-    /// Whether a new cluster waits for its restore to finish. Until then it defers all mail and logins.
+    /// Whether a new cluster lacks some of what it is restored from. It may serve its users already.
+    public static boolean restoreUnfinished(ClusterImage image) {
+        return restorePending(image) || Field.RESTORE_PROGRESS.entry(image).isPresent();
+    }
+
+    /// Whether a new cluster defers all mail and logins, because too little of it is restored.
     public static boolean restorePending(ClusterImage image) {
         return Field.RESTORE_PENDING.entry(image).isPresent();
     }
 
-    /// Whether no mail may switch to another virtual server now: a backup is taking its snapshots, or a restore runs.
-    /// Both end with their job's lock.
+    /// Whether no mail may switch to another virtual server now: a backup is taking its snapshots, or a restore
+    /// runs or has to be resumed.
     public static boolean holdsMoves(ClusterImage image) {
         return Field.RESTORER.entry(image).isPresent()
+                || Field.RESTORE_PROGRESS.entry(image).isPresent()
                 || (Field.SNAPSHOTS.entry(image).isPresent()
                         && Field.SNAPSHOTS.text(image).equals(Field.WRITER.text(image)));
     }
@@ -137,7 +150,18 @@ public record BackupStatus(
     /// None unless backups are set up or a restore is pending.
     public List<Problem> problems(long now) {
         List<Problem> found = new ArrayList<>();
-        if (restoring) {
+        if (restoreProgress.isPresent()) {
+            RestoreProgress progress = restoreProgress.get();
+            found.add(new Problem(
+                    progress.running() ? "restore" : "restore-interrupted",
+                    (progress.running() ? "Mail is being restored: " : "The restore was interrupted after ")
+                            + progress.text(),
+                    "users can send and receive, but some older mail is missing, and no backups are made",
+                    progress.running()
+                            ? "wait for it to finish"
+                            : "repeat 'posthouse setup --restore' or 'posthouse restore cluster'",
+                    0));
+        } else if (restoring) {
             found.add(new Problem(
                     "restore",
                     "The restore of this cluster has not finished",

@@ -38,7 +38,7 @@ final class SetupRestore {
     @Option(
             names = "--restore",
             paramLabel = BackupOptions.LOCATION,
-            description = "Create the cluster from this backup. Mail is deferred until all is restored.")
+            description = "Create the cluster from this backup. Users are served while older mail is restored.")
     private Optional<String> location = Optional.empty();
 
     @Option(names = "--key-file", paramLabel = "FILE", description = "The backup key.")
@@ -50,6 +50,9 @@ final class SetupRestore {
             converter = Moment.class,
             description = "Use this restore point, or the last one before " + Since.FORM + " (default: the newest).")
     private Optional<Long> at = Optional.empty();
+
+    @Option(names = "--offline", description = RestoreOperations.OFFLINE)
+    private boolean offline;
 
     private final Declaration bucket = Declaration.of(BucketOptions.class);
     private CommandLine.Model.CommandSpec spec;
@@ -83,6 +86,9 @@ final class SetupRestore {
     void checkUsage(boolean conflicting) {
         if (!wanted() && (keyFile.isPresent() || at.isPresent() || bucket().given())) {
             throw usageError("--key-file, --at and the S3 options need --restore");
+        }
+        if (!wanted() && offline) {
+            throw usageError("--offline needs --restore");
         }
         if (wanted() && conflicting) {
             throw usageError("--restore takes the cluster's name, domains, users and settings from the backup");
@@ -147,7 +153,7 @@ final class SetupRestore {
     /// Runs or resumes the restore on this machine's node.
     void run(ClusterControl control, String node, Consumer<String> say) throws IOException {
         ClusterImage image = control.image();
-        if (!BackupStatus.restorePending(image)) {
+        if (!BackupStatus.restoreUnfinished(image)) {
             String point = BackupStatus.Field.RESTORED_FROM.text(image);
             if (point.isEmpty()) {
                 throw new IOException("this cluster was set up without --restore; use 'posthouse restore cluster'");
@@ -162,13 +168,19 @@ final class SetupRestore {
         BackupRequest request = new BackupRequest(
                 Optional.of(target()),
                 BackupKey.read(keyFile.orElseThrow()).secret(),
-                new BackupRequest.RestoreCluster(time, true));
-        say.accept("Restoring. Mail and logins are deferred until this is done ...");
+                new BackupRequest.RestoreCluster(time, true, offline));
+        say.accept(
+                BackupStatus.restorePending(image)
+                        ? "Restoring. Mail and logins are deferred until "
+                                + (offline ? "this is done ..." : "the newest mail is back ...")
+                        : "Resuming the restore ...");
         BackupResult result;
         try {
             result = BackupService.run(control.own(node), request, progress -> say.accept("... " + progress));
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + "\nMail is still deferred. Run this command again to resume.", e);
+            throw new IOException(
+                    e.getMessage() + "\nMail is still deferred, or some is missing. Run this command again to resume.",
+                    e);
         }
         Stream.of(List.of(result.summary()), result.notes(), result.problems())
                 .flatMap(List::stream)

@@ -30,6 +30,7 @@ public record BackupRequest(Optional<Target> target, String key, Job job) {
         @JsonSubTypes.Type(ListPoints.class),
         @JsonSubTypes.Type(ListFolders.class),
         @JsonSubTypes.Type(RestoreCluster.class),
+        @JsonSubTypes.Type(AbandonRestore.class),
         @JsonSubTypes.Type(RestoreServer.class),
         @JsonSubTypes.Type(RestoreFolders.class),
         @JsonSubTypes.Type(RestoreMessages.class)
@@ -41,8 +42,18 @@ public record BackupRequest(Optional<Target> target, String key, Job job) {
     /// @param everyMillis 0 for no schedule
     /// @param startMillis some moment of the schedule
     /// @param takeOver whether the backup may be another cluster's
-    public record Setup(Optional<Long> everyMillis, Optional<Long> startMillis, Optional<String> keep, boolean takeOver)
-            implements Job {}
+    /// @param format of this place, and of new ones
+    public record Setup(
+            Optional<Long> everyMillis,
+            Optional<Long> startMillis,
+            Optional<String> keep,
+            boolean takeOver,
+            Optional<Integer> format)
+            implements Job {
+        public Setup(Optional<Long> everyMillis, Optional<Long> startMillis, Optional<String> keep, boolean takeOver) {
+            this(everyMillis, startMillis, keep, takeOver, Optional.empty());
+        }
+    }
 
     public record ConfirmKey() implements Job {}
 
@@ -74,7 +85,15 @@ public record BackupRequest(Optional<Target> target, String key, Job job) {
     }
 
     /// @param at Unix time; no later restore point is used
-    public record RestoreCluster(long at, boolean inPlace) implements Job {}
+    /// @param offline whether a new cluster's users wait until all mail is back
+    public record RestoreCluster(long at, boolean inPlace, boolean offline) implements Job {
+        public RestoreCluster(long at, boolean inPlace) {
+            this(at, inPlace, false);
+        }
+    }
+
+    /// Gives up an interrupted restore of the cluster. From feature level 22 on.
+    public record AbandonRestore() implements Job {}
 
     public record RestoreServer(long at, Place place, String server) implements Job {}
 

@@ -52,7 +52,13 @@ final class BackupRun implements Closeable {
     /// Notes in the catalog that the run has begun, so that it is resumed or cleaned up if it never ends.
     ///
     /// @param checkLock throws if the run has lost its lock
-    BackupRun(Repository repository, Repository.Catalog catalog, Instant now, IORunnable checkLock, ResultDraft report)
+    BackupRun(
+            Repository repository,
+            Repository.Catalog catalog,
+            int format,
+            Instant now,
+            IORunnable checkLock,
+            ResultDraft report)
             throws IOException {
         this.checkLock = checkLock;
         this.repository = repository;
@@ -64,7 +70,7 @@ final class BackupRun implements Closeable {
                         && !catalog.retired().containsKey(free))
                 .findFirst()
                 .orElseThrow();
-        mail = new PackWriter(repository, id, "mail");
+        mail = new PackWriter(repository, id, format == 1 ? PackName.GZIP_MAIL : PackName.ZSTD_MAIL);
         index = new PackWriter(repository, id, "index");
         reader = new PackReader(repository);
         partial = new PackWriter(repository, id, BackupCheckpoint.FOLDER + "partial");

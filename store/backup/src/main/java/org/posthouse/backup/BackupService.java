@@ -101,12 +101,7 @@ public final class BackupService implements LinkService {
                             .completeOnTimeout(null, PROGRESS_EVERY.toMillis(), TimeUnit.MILLISECONDS)
                             .join()
                     == null) {
-                BackupJson.send(
-                        out,
-                        new Update(
-                                report.messages() == 0 ? "working" : report.progress(),
-                                Optional.empty(),
-                                Optional.empty()));
+                BackupJson.send(out, new Update(report.shown(), Optional.empty(), Optional.empty()));
             }
             BackupJson.send(out, end.join());
         }

@@ -1,6 +1,7 @@
 package org.posthouse.backup;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import org.apache.commons.io.function.IOFunction;
 import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.RestoreProgress;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
@@ -46,7 +48,35 @@ final class ClusterRestore {
         job.report().point = point.id();
     }
 
-    String cluster(boolean inPlace) throws IOException {
+    /// The time of the point to restore: unless one is asked for, that of an unfinished [LiveRestore].
+    static long resumedAt(ClusterImage image, long at) {
+        return BackupRequest.timeOf(Field.RESTORING_CLUSTER.text(image))
+                .filter(_ -> at == Long.MAX_VALUE && RestoreProgress.of(image).isPresent())
+                .map(Instant::getEpochSecond)
+                .orElse(at);
+    }
+
+    /// @param offline whether users wait until all mail is back
+    String cluster(boolean inPlace, boolean offline) throws IOException {
+        ClusterImage image = host.newest();
+        if (RestoreProgress.of(image).isEmpty()) {
+            start(inPlace, offline || image.featureLevel() < ClusterImage.THROUGHPUT_LEVEL);
+        } else if (Field.RESTORING_CLUSTER.text(image).equals(point.id())) {
+            fill(new LiveRestore(job, point), true);
+        } else if (inPlace) {
+            host.require(UpdateRegistry.of("", Field.RESTORE_PENDING.set(true), Field.RESTORING_CLUSTER.set("")));
+            LiveRestore.clear(host);
+            host.require(
+                    UpdateRegistry.of("", Field.RESTORE_PROGRESS.set(""), Field.RESTORING_CLUSTER.set(point.id())));
+            start(true, true);
+        } else {
+            throw new IOException(
+                    "the restore of another point has not finished. Repeat it without --at, or give --in-place or --abandon");
+        }
+        return finish();
+    }
+
+    private void start(boolean inPlace, boolean offline) throws IOException {
         boolean resumed = Field.RESTORING_CLUSTER.text(host.newest()).equals(point.id());
         boolean occupied = false;
         try (HeldSnapshots before = new HeldSnapshots(host)) {
@@ -72,16 +102,50 @@ final class ClusterRestore {
         }
         configuration.registry(IMPORT_JOBS.negate()); // first, so that no user is without their second factor
         configuration.directory(occupied ? atPresentHomes() : saved.image().directory(), occupied);
-        for (String group : occupied
-                ? host.newest().virtualServers().keySet()
-                : point.servers().keySet()) {
-            mail(group, "", resumed);
+        if (host.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL) {
+            LiveRestore.clear(host);
         }
+        if (occupied || offline) {
+            for (String group : occupied
+                    ? host.newest().virtualServers().keySet()
+                    : point.servers().keySet()) {
+                mail(group, "", resumed);
+            }
+            return;
+        }
+        LiveRestore restore = new LiveRestore(job, point);
+        for (String group : point.servers().keySet()) {
+            outline(group);
+        }
+        restore.begin();
+        fill(restore, false);
+    }
+
+    /// All of a virtual server but the mail in its folders.
+    private void outline(String group) throws IOException {
+        ClusterImage image = host.newest();
+        ServerRestore restore = job.serverRestore(point.servers().get(group), group, point);
+        skipIds(image, group, restore);
+        restore.news();
+        restore.outline(image, users(image, group).getOrDefault(group, Set.of()));
+        services(image, group, restore);
+        job.live().release(group);
+    }
+
+    private void fill(LiveRestore restore, boolean resumed) throws IOException {
+        restore.fill(resumed);
+        for (var server : point.servers().entrySet()) {
+            job.warnOfQuotas(server.getKey(), server.getValue().accounts().keySet(), "");
+        }
+    }
+
+    private String finish() throws IOException {
         configuration.registry(IMPORT_JOBS);
         host.require(UpdateRegistry.of(
                 "",
                 Field.RESTORING_CLUSTER.set(""),
                 Field.RESTORE_PENDING.set(""),
+                Field.RESTORE_PROGRESS.set(""),
                 Field.RESTORED_FROM.set(point.id())));
         List<String> others = host.image().directory().users().keySet().stream()
                 .filter(address -> !saved.image().directory().has(address))
@@ -251,15 +315,8 @@ final class ClusterRestore {
             }
             return restores.get(server);
         };
-        if (own.isPresent()
-                && !own.get()
-                        .lineage()
-                        .equals(Point.lineage(image, job.live().of(group).header()))) {
-            from.apply(group)
-                    .skipIds(point.servers().values().stream()
-                            .mapToLong(server -> server.store().mailboxNext())
-                            .max()
-                            .orElseThrow());
+        if (own.isPresent()) {
+            skipIds(image, group, from.apply(group));
         }
         if (own.isPresent() && below.isEmpty()) {
             from.apply(group).quarantine();
@@ -286,9 +343,25 @@ final class ClusterRestore {
             }
             job.warnOfQuotas(group, users.getValue(), below);
         }
-        if (own.isPresent()
-                && below.isEmpty()
-                && from.apply(group).services(new Residents(image, group)::hasTable) > 0) {
+        if (own.isPresent() && below.isEmpty()) {
+            services(image, group, from.apply(group));
+        }
+    }
+
+    private void skipIds(ClusterImage image, String group, ServerRestore restore) throws IOException {
+        if (!point.servers()
+                .get(group)
+                .lineage()
+                .equals(Point.lineage(image, job.live().of(group).header()))) {
+            restore.skipIds(point.servers().values().stream()
+                    .mapToLong(server -> server.store().mailboxNext())
+                    .max()
+                    .orElseThrow());
+        }
+    }
+
+    private void services(ClusterImage image, String group, ServerRestore restore) throws IOException {
+        if (restore.services(new Residents(image, group)::hasTable) > 0) {
             job.report()
                     .notes
                     .add("The restored queue of " + image.names().getOrDefault(group, group)

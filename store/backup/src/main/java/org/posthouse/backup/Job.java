@@ -24,6 +24,7 @@ import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.RestoreProgress;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMoves;
@@ -107,7 +108,7 @@ final class Job implements Closeable {
         return repository;
     }
 
-    private Repository adopted(boolean takeOver) throws IOException {
+    private Repository adopted(boolean takeOver, Optional<Integer> wantedFormat) throws IOException {
         if (!target().bucket()) {
             if (System.getenv("POSTHOUSE_INSTALLED") != null
                     && target().location().matches("(/var)?/tmp(/.*)?")) {
@@ -117,11 +118,22 @@ final class Job implements Closeable {
             Files.createDirectories(Path.of(target().location()));
         }
         Repository repository = repository();
-        if (repository.exists() && !takeOver) {
+        boolean exists = repository.exists();
+        if (exists && !takeOver) {
             own(repository);
         }
-        repository.adopt(image.id());
+        if (wantedFormat.isPresent() && wantedFormat.get() < repository.formatOfPacks()) {
+            throw new IOException(target() + " has packs of a later format; choose an empty place with --to");
+        }
+        int chosen = (int) Field.FORMAT.number(image);
+        repository.adopt(
+                image.id(), wantedFormat.orElse(exists ? repository.format() : chosen > 0 ? chosen : newestFormat()));
         return repository;
+    }
+
+    /// That every node can read and write.
+    private int newestFormat() {
+        return image.featureLevel() < ClusterImage.THROUGHPUT_LEVEL ? 1 : Repository.FORMAT;
     }
 
     /// The catalog, for changing it. Two clusters would expire each other's restore points.
@@ -139,15 +151,22 @@ final class Job implements Closeable {
         setup.keep().ifPresent(BackupRetention::parse);
         BackupPolicy previous = BackupPolicy.of(image).orElse(BackupPolicy.DEFAULT);
         List<UpdateRegistry.Write> writes = new ArrayList<>();
+        if (setup.format().orElse(1) > newestFormat()) {
+            throw new IOException("that format is available after 'posthouse upgrade --finish'");
+        }
+        setup.format().ifPresent(format -> writes.add(Field.FORMAT.set(format)));
         Target target = target();
-        if (request.target().isPresent() || !request.key().isEmpty() || setup.takeOver()) {
+        if (request.target().isPresent()
+                || setup.format().isPresent()
+                || !request.key().isEmpty()
+                || setup.takeOver()) {
             BackupKey key = repository().key();
             writes.add(Field.FINGERPRINT.set(key.fingerprint()).withSecret(host.seal(key.secret())));
             writes.add(Field.TARGET.set(target.location()));
             writes.add(Field.STORAGE
                     .set(BackupJson.MAPPER.writeValueAsString(target.withSecret("")))
                     .withSecret(target.bucket() ? host.seal(target.secretKey()) : ""));
-            Repository repository = adopted(setup.takeOver());
+            Repository repository = adopted(setup.takeOver(), setup.format());
             Repository.Catalog catalog = repository.catalog();
             if (setup.takeOver() && !regular()) { // A recovered cluster still has its own.
                 Optional<BackupPolicy> saved = BackupPolicy.saved(repository, catalog);
@@ -219,10 +238,8 @@ final class Job implements Closeable {
     }
 
     String backUp(JobLock lock) throws IOException {
-        if (regular() && BackupStatus.restorePending(image)) {
-            throw new IOException("the restore of this cluster has not finished, so a backup would be incomplete");
-        }
-        Repository repository = regular() ? existing() : adopted(false);
+        requireRestored(image);
+        Repository repository = regular() ? existing() : adopted(false, Optional.empty());
         Repository.Catalog catalog =
                 regular() ? own(repository).with(BackupPolicy.of(image).orElseThrow()) : own(repository);
         try {
@@ -240,7 +257,8 @@ final class Job implements Closeable {
             warn(report.notes.getLast());
         }
         Point.Configuration configuration = new Point.Configuration(takeSnapshots(lock), host.keys());
-        try (BackupRun run = new BackupRun(repository, catalog, now, lock::check, report)) {
+        int format = Math.min(repository.format(), newestFormat());
+        try (BackupRun run = new BackupRun(repository, catalog, format, now, lock::check, report)) {
             Point point;
             try {
                 point = run.write(configuration, snapshots);
@@ -267,6 +285,12 @@ final class Job implements Closeable {
         }
     }
 
+    private static void requireRestored(ClusterImage image) throws IOException {
+        if (BackupStatus.restoreUnfinished(image)) {
+            throw new IOException("the restore of this cluster has not finished, so a backup would be incomplete");
+        }
+    }
+
     /// No move cuts over meanwhile, so each account is on the server that the returned image names.
     private ClusterImage takeSnapshots(JobLock lock) throws IOException {
         boolean moves = host.image().featureLevel() >= ClusterImage.ORGANISATION_LEVEL;
@@ -280,6 +304,7 @@ final class Job implements Closeable {
         }
         Map<String, StoreSnapshot> stores = snapshots.all();
         ClusterImage after = lock.confirm(); // knows every user of the snapshots
+        requireRestored(after);
         if (!after.virtualServers().keySet().equals(stores.keySet())) {
             throw new IOException("a virtual server was created or deleted just now; try again");
         }
@@ -307,6 +332,10 @@ final class Job implements Closeable {
     /// For a job that has the restorer's lock, which holds moves back. It goes on after a stuck one, which it may
     // repair.
     Restoring restoringAfterCutOvers() throws IOException {
+        if (RestoreProgress.of(image).isPresent() && !(request.job() instanceof BackupRequest.RestoreCluster)) {
+            throw new IOException(
+                    "the restore of this cluster has not finished; repeat 'posthouse restore cluster' first");
+        }
         awaitCutOvers()
                 .ifPresent(move -> report.notes.add(
                         "The move of " + move.name() + " is stuck in its cut-over; see 'posthouse user moves'."));

@@ -124,8 +124,11 @@ final class Jobs {
                         case BackupRequest.ListFolders list ->
                             new UserRestore(job.restoring(), list.user(), Long.MAX_VALUE).listFolders();
                         case BackupRequest.RestoreCluster r ->
-                            restoring.run("restore", () -> new ClusterRestore(job.restoringAfterCutOvers(), r.at())
-                                    .cluster(r.inPlace()));
+                            restoring.run("restore", () -> new ClusterRestore(
+                                            job.restoringAfterCutOvers(), ClusterRestore.resumedAt(image, r.at()))
+                                    .cluster(r.inPlace(), r.offline()));
+                        case BackupRequest.AbandonRestore _ ->
+                            restoring.run("restore", () -> LiveRestore.abandon(host));
                         case BackupRequest.RestoreServer r ->
                             restoring.run(
                                     "restore",

@@ -97,9 +97,17 @@ final class MailRestore {
             }
         }
         annotate(user, 0, saved.mailbox().metadata(), route);
+        dropDefaults(user, saved, resumed ? List.of() : live.account(route.to).subscriptions());
+    }
+
+    /// Removes what a new user gets, and the saved one did not have.
+    ///
+    /// @param kept subscriptions that stay
+    static void dropDefaults(UserMail user, Point.Account saved, List<String> kept) throws IOException {
+        Set<String> names = byName(saved.mailbox()).keySet();
         List<UserMail.Folder> now = user.folders();
         Set<String> subscribed = new HashSet<>(saved.mailbox().subscriptions());
-        subscribed.addAll(resumed ? List.of() : live.account(route.to).subscriptions());
+        subscribed.addAll(kept);
         for (UserMail.Folder each : now) { // A new user is subscribed to Sent and the like; this one may not have been.
             if (each.subscribed() && !each.specialUse().isEmpty() && !subscribed.contains(each.name())) {
                 user.execute(new Action.Subscribe(user.user(), each.name(), false));
@@ -152,7 +160,11 @@ final class MailRestore {
     }
 
     static String shown(String storedAs, Folder folder) {
-        return storedAs.replaceFirst("#\\d+$", "") + ", " + folder.name();
+        return shown(storedAs, folder.name());
+    }
+
+    static String shown(String storedAs, String folder) {
+        return storedAs.replaceFirst("#\\d+$", "") + ", " + folder;
     }
 
     /// @param skipped saved messages to leave out
@@ -205,13 +217,18 @@ final class MailRestore {
                 .toList();
     }
 
-    /// A folder that returns to its place keeps its JMAP id, unless it has no room for more metadata.
-    private static void noteFirstId(UserMail user, long id, Folder saved) throws IOException {
-        String first = saved.metadata().stream()
+    /// The id by which JMAP clients know a folder.
+    static String firstId(Folder saved) {
+        return saved.metadata().stream()
                 .filter(each -> each.entry().equals(Annotation.FIRST_ID))
                 .map(StoreSnapshot.Metadata::value)
                 .findFirst()
                 .orElse(Long.toString(saved.id()));
+    }
+
+    /// A folder that returns to its place keeps its JMAP id, unless it has no room for more metadata.
+    private static void noteFirstId(UserMail user, long id, Folder saved) throws IOException {
+        String first = firstId(saved);
         try {
             user.execute(new Action.Annotate(id, user.user(), List.of(new Annotation(Annotation.FIRST_ID, first))));
         } catch (IOException e) {
@@ -245,7 +262,7 @@ final class MailRestore {
         }
     }
 
-    private static void mark(UserMail user, long folderId, String reader, UidSet seen) throws IOException {
+    static void mark(UserMail user, long folderId, String reader, UidSet seen) throws IOException {
         for (long from = 0; from < seen.count(); from += MARKS_AT_ONCE) {
             UidSet some = seen.slice(from, from + MARKS_AT_ONCE);
             user.execute(new Action.AsReader<>(

@@ -8,7 +8,13 @@ import java.util.regex.Pattern;
 ///
 /// @param series the part before the number, such as `packs/ID/mail-`
 record PackName(String series, int number) {
-    private static final Pattern SHAPE = Pattern.compile("(packs/.+-)([1-9]\\d{0,7})\\.tar\\.gz\\.age(?:\\.copy)?");
+    /// The kinds of packs with mail, in format 1 and 2.
+    static final String GZIP_MAIL = "mail";
+
+    static final String ZSTD_MAIL = "messages";
+
+    private static final Pattern SHAPE =
+            Pattern.compile("(packs/.+-)([1-9]\\d{0,7})\\.tar\\.(?:gz|zst)\\.age(?:\\.copy)?");
 
     /// Also accepts the name of a pack's second copy.
     static Optional<PackName> parse(String name) {
@@ -22,8 +28,16 @@ record PackName(String series, int number) {
         return parse(name).orElseThrow(() -> new IllegalArgumentException("invalid pack name: " + name));
     }
 
+    static boolean isZstd(String name) {
+        return name.contains("/" + ZSTD_MAIL + "-");
+    }
+
+    static boolean isMail(String name) {
+        return isZstd(name) || name.contains("/" + GZIP_MAIL + "-");
+    }
+
     @Override
     public String toString() {
-        return series + number + ".tar.gz.age";
+        return series + number + (isZstd(series) ? ".tar.zst.age" : ".tar.gz.age");
     }
 }

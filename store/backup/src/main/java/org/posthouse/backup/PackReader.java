@@ -1,45 +1,30 @@
 package org.posthouse.backup;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.function.IOBiConsumer;
+import org.posthouse.mailstore.Limits;
+import org.posthouse.mailstore.segments.BodyFrame;
 
-/// Reads files from packs, each checked before it is handed out. Recent packs stay unpacked on disk, because a folder's
-/// mail is spread over the packs of many runs, which its neighbours need too.
+/// Reads files from packs, each checked before it is handed out. For one thread.
 final class PackReader implements Closeable {
     private static final long CACHE_BYTES = 2L << 30;
-
-    /// Each folder passes through all runs in turn. Without room for a few packs of each, none would be found again.
-    private static final long CACHE_BYTES_PER_RUN = 16 << 20;
-
-    /// Bounds the number of entries when packs are small or missing.
-    private static final long ENTRY_BYTES_MIN = 256 << 10;
-
     private static final int IN_MEMORY_BYTES_MAX = 1 << 20;
 
-    private final Repository repository;
-    private final long cacheBytesBase;
-    private final long cacheBytesMax;
-    private final Set<String> runs = new HashSet<>();
-    private final LinkedHashMap<String, Path> cache = new LinkedHashMap<>(16, 0.75f, true);
-    private final Set<String> damaged = new PackSet();
-    private long cacheBytes;
+    private final PackCache cache;
+    private byte[] scratch; // null until it is needed
 
     /// The pack read last stays open for its next file; both are null while none is.
-    private Path current;
+    private String current;
 
     private FileChannel channel;
 
@@ -48,35 +33,52 @@ final class PackReader implements Closeable {
     }
 
     PackReader(Repository repository, long cacheBytesBase) {
-        this.repository = repository;
-        this.cacheBytesBase = cacheBytesBase;
-        this.cacheBytesMax = repository.work().toFile().getUsableSpace() / 10;
+        this(new PackCache(repository, cacheBytesBase));
+    }
+
+    private PackReader(PackCache cache) {
+        this.cache = cache;
+    }
+
+    /// One with the same cache, for another thread.
+    PackReader fork() {
+        return new PackReader(cache);
     }
 
     /// @throws DamagedException if the file is not as it was written
     InputStream open(Point.Ref ref) throws IOException {
-        Path pack = unpacked(ref.pack());
-        if (!pack.equals(current)) {
-            close();
-            channel = FileChannel.open(pack);
-            current = pack;
-        }
         CRC32C sum = new CRC32C();
-        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(ref.size(), IN_MEMORY_BYTES_MAX));
         long size = 0;
-        while (size < ref.size()) {
-            piece.clear().limit((int) Math.min(piece.capacity(), ref.size() - size));
-            if (channel.read(piece, ref.offset() + size) < 0) {
-                break;
+        var small = new ByteArrayOutputStream(ref.size() <= IN_MEMORY_BYTES_MAX ? (int) ref.size() : 0);
+        for (int at = 0; at < pieces(ref); at++) {
+            byte[] piece = piece(ref, at);
+            sum.update(piece);
+            size += piece.length;
+            if (ref.size() <= IN_MEMORY_BYTES_MAX) {
+                small.writeBytes(piece);
             }
-            size += piece.position();
-            sum.update(piece.flip());
         }
-        if (size != ref.size() || (int) sum.getValue() != ref.crc32c()) {
-            damaged.add(ref.pack());
-            throw new DamagedException(ref.pack());
+        verify(ref, size, sum);
+        return small.size() == size ? new ByteArrayInputStream(small.toByteArray()) : new LargeFile(ref);
+    }
+
+    /// Hands out a file in the pieces that a store keeps, each with the CRC-32C so far.
+    /// They count only if this returns.
+    ///
+    /// @throws DamagedException if the file is not as it was written
+    void frames(Point.Ref ref, IOBiConsumer<BodyFrame, Integer> each) throws IOException {
+        scratch = scratch == null ? new byte[Limits.INLINE_BYTES_MAX] : scratch;
+        CRC32C sum = new CRC32C();
+        long size = 0;
+        for (int at = 0; at < pieces(ref); at++) {
+            BodyFrame frame = ref.frames().isEmpty() ? BodyFrame.compress(piece(ref, at)) : frame(ref, at);
+            if (!frame.addTo(sum, scratch)) {
+                throw damage(ref);
+            }
+            size += frame.length();
+            each.accept(frame, (int) sum.getValue());
         }
-        return piece.position() == size ? new ByteArrayInputStream(piece.array()) : slice(pack, ref);
+        verify(ref, size, sum);
     }
 
     <T> T read(Point.Ref ref, Class<T> type) throws IOException {
@@ -101,7 +103,7 @@ final class PackReader implements Closeable {
 
     /// Packs in which damage was met.
     Set<String> damaged() {
-        return damaged;
+        return cache.damaged;
     }
 
     @Override
@@ -111,29 +113,76 @@ final class PackReader implements Closeable {
         current = null;
     }
 
-    private static InputStream slice(Path pack, Point.Ref ref) throws IOException {
-        return BoundedInputStream.builder()
-                .setInputStream(Channels.newInputStream(FileChannel.open(pack).position(ref.offset())))
-                .setMaxCount(ref.size())
-                .get();
+    private static long pieces(Point.Ref ref) {
+        return ref.frames().isEmpty()
+                ? Math.max(1, Math.ceilDiv(ref.size(), Limits.INLINE_BYTES_MAX))
+                : ref.frames().size() - 1;
     }
 
-    private Path unpacked(String name) throws IOException {
-        Path file = cache.get(name);
-        if (file == null) {
-            runs.add(name.substring(0, name.lastIndexOf('/')));
-            while (cacheBytes > Math.min(cacheBytesMax, cacheBytesBase + runs.size() * CACHE_BYTES_PER_RUN)) {
-                Path oldest = cache.pollFirstEntry().getValue();
-                cacheBytes -= Math.max(ENTRY_BYTES_MIN, Files.size(oldest));
-                Files.delete(oldest);
-            }
-            file = repository.temporary();
-            if (!repository.fetch(name, file)) {
-                damaged.add(name);
-            }
-            cache.put(name, file);
-            cacheBytes += Math.max(ENTRY_BYTES_MIN, Files.size(file));
+    private byte[] piece(Point.Ref ref, int at) throws IOException {
+        long from = (long) at * Limits.INLINE_BYTES_MAX;
+        return ref.frames().isEmpty()
+                ? bytes(ref, ref.offset() + from, Math.min(Limits.INLINE_BYTES_MAX, ref.size() - from))
+                : frame(ref, at).decompress().orElseThrow(() -> damage(ref));
+    }
+
+    private BodyFrame frame(Point.Ref ref, int at) throws IOException {
+        long from = ref.frames().get(at);
+        return BodyFrame.parse(bytes(ref, from, ref.frames().get(at + 1) - from))
+                .orElseThrow(() -> damage(ref));
+    }
+
+    private byte[] bytes(Point.Ref ref, long from, long count) throws IOException {
+        if (!ref.pack().equals(current)) {
+            close();
+            channel = cache.open(ref.pack());
+            current = ref.pack();
         }
-        return file;
+        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(count));
+        while (bytes.hasRemaining()) {
+            if (channel.read(bytes, from + bytes.position()) < 0) {
+                throw damage(ref);
+            }
+        }
+        return bytes.array();
+    }
+
+    private void verify(Point.Ref ref, long size, CRC32C sum) throws DamagedException {
+        if (size != ref.size() || (int) sum.getValue() != ref.crc32c()) {
+            throw damage(ref);
+        }
+    }
+
+    private DamagedException damage(Point.Ref ref) {
+        cache.damaged.add(ref.pack());
+        return new DamagedException(ref.pack());
+    }
+
+    /// Reads a checked file again, piece by piece.
+    private final class LargeFile extends InputStream {
+        private final Point.Ref ref;
+        private InputStream rest = InputStream.nullInputStream();
+        private int next;
+
+        LargeFile(Point.Ref ref) {
+            this.ref = ref;
+        }
+
+        private InputStream rest() throws IOException {
+            while (rest.available() == 0 && next < pieces(ref)) {
+                rest = new ByteArrayInputStream(piece(ref, next++));
+            }
+            return rest;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return rest().read();
+        }
+
+        @Override
+        public int read(byte[] into, int at, int length) throws IOException {
+            return length == 0 ? 0 : rest().read(into, at, length);
+        }
     }
 }

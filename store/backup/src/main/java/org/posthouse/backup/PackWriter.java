@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,10 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.io.IOUtils;
 
 /// Packs files into tar archives. Full ones are stored in the background while the next fills.
@@ -27,7 +25,7 @@ final class PackWriter implements Closeable {
     /// Also bounds what one damaged byte can cost.
     static final int PACK_BYTES = 4 << 20;
 
-    private static final int UNDER_WAY_MAX = 2;
+    private static final int UNDER_WAY_MAX = 4;
 
     private final Repository repository;
     private final String prefix;
@@ -39,7 +37,7 @@ final class PackWriter implements Closeable {
     private long added;
     private String name;
     private Path file;
-    private TarArchiveOutputStream tar;
+    private PackArchive tar;
     private long content;
 
     /// @param kind the start of the packs' names within the run
@@ -54,30 +52,31 @@ final class PackWriter implements Closeable {
         return add(entryName, json.length, new ByteArrayInputStream(json));
     }
 
+    /// Whether it takes files as segment records ([PackArchive.Framed]).
+    boolean framed() {
+        return PackName.isZstd(prefix);
+    }
+
     Point.Ref add(String entryName, long size, InputStream bytes) throws IOException {
         if (tar == null) {
             name = new PackName(prefix, ++count).toString();
             file = repository.temporary();
-            tar = new TarArchiveOutputStream(
-                    new BufferedOutputStream(Files.newOutputStream(file), Repository.BUFFER_BYTES), "UTF-8");
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            var out = new BufferedOutputStream(
+                    Files.newOutputStream(file, StandardOpenOption.WRITE), Repository.BUFFER_BYTES);
+            tar = framed() ? new PackArchive.Framed(out) : new PackArchive.Plain(out);
             content = 0;
         }
         TarArchiveEntry entry = new TarArchiveEntry(entryName);
         entry.setSize(size);
         entry.setMode(0600);
         entry.setModTime(time);
-        tar.putArchiveEntry(entry);
-        long offset = tar.getBytesWritten();
-        CRC32C sum = new CRC32C();
-        new CheckedInputStream(bytes, sum).transferTo(tar);
-        tar.closeArchiveEntry();
+        Point.Ref ref = tar.add(name, entry, bytes);
         content += size;
         added += size;
-        if (tar.getBytesWritten() >= PACK_BYTES) {
+        if (tar.length() >= PACK_BYTES) {
             send();
         }
-        return new Point.Ref(name, entryName, offset, size, (int) sum.getValue());
+        return ref;
     }
 
     /// Returns the packs since the last call, once they are stored.

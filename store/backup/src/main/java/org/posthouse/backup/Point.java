@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -25,7 +26,23 @@ public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Serve
     /// A file in a pack.
     ///
     /// @param offset of its bytes in the tar archive
-    record Ref(String pack, String file, long offset, long size, int crc32c) {}
+    /// @param frames in a zstd pack: where the file's first frame begins in the compressed archive, and where each
+    // ends
+    record Ref(
+            String pack,
+            String file,
+            long offset,
+            long size,
+            int crc32c,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Long> frames) {
+        Ref {
+            frames = frames == null ? List.of() : frames;
+        }
+
+        Ref(String pack, String file, long offset, long size, int crc32c) {
+            this(pack, file, offset, size, crc32c, List.of());
+        }
+    }
 
     /// @param size and `sha256`: of the encrypted object
     /// @param content bytes of all its files

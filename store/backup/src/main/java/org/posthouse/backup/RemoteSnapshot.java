@@ -84,8 +84,17 @@ final class RemoteSnapshot implements StoreSnapshot {
 
     @Override
     public void bodies(List<Long> ids, BodyReader reader) throws IOException {
+        bodies(Read.BODIES, ids, reader);
+    }
+
+    @Override
+    public void storedBodies(List<Long> ids, BodyReader reader) throws IOException {
+        bodies(Read.STORED_BODIES, ids, reader);
+    }
+
+    private void bodies(Read form, List<Long> ids, BodyReader reader) throws IOException {
         for (int next = 0; next < ids.size(); ) {
-            BackupJson.send(out, Read.BODIES);
+            BackupJson.send(out, form);
             BackupJson.send(out, ids.subList(next, Math.min(ids.size(), next + BATCH_BODIES)));
             Map<Long, byte[]> small = new LinkedHashMap<>();
             for (long length = in.readLong(); length >= 0; length = in.readLong()) {

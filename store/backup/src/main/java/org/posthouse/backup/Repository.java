@@ -8,8 +8,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,6 +23,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.apache.commons.io.function.IOFunction;
 import org.posthouse.backup.storage.ObjectLocks;
@@ -35,7 +40,9 @@ public record Repository(Storage storage, BackupKey key, Path work) {
     public static final String CATALOG = "catalog.json.gz.age";
     static final int BUFFER_BYTES = 64 << 10;
 
-    private static final int FORMAT = 1;
+    /// The newest.
+    public static final int FORMAT = 2;
+
     private static final Pattern POINT = Pattern.compile("points/(\\d{8}T\\d{6}Z)\\.json\\.gz\\.age(\\.copy)?");
 
     /// The only object that is not encrypted.
@@ -104,9 +111,23 @@ public record Repository(Storage storage, BackupKey key, Path work) {
         }
     }
 
+    /// The format of a backup that exists. If its label is lost, its packs tell.
+    int format() throws IOException {
+        Path file = temporary();
+        Optional<Label> label = storage.get(LABEL, file) ? label(file) : Optional.empty();
+        return label.isPresent() && label.get().format > 0 ? label.get().format : formatOfPacks();
+    }
+
+    /// The lowest format that allows the stored packs.
+    int formatOfPacks() throws IOException {
+        boolean[] zstd = {false};
+        storage.list("packs/", (name, _) -> zstd[0] |= PackName.isZstd(name));
+        return zstd[0] ? 2 : 1;
+    }
+
     /// Makes it this cluster's, new or not, and reads back what was written.
-    void adopt(String cluster) throws IOException {
-        Path file = Files.write(temporary(), BackupJson.MAPPER.writeValueAsBytes(new Label(FORMAT, key.fingerprint())));
+    void adopt(String cluster, int format) throws IOException {
+        Path file = Files.write(temporary(), BackupJson.MAPPER.writeValueAsBytes(new Label(format, key.fingerprint())));
         storage.put(LABEL, file, Sha256.of(file));
         write(catalog().ownedBy(cluster));
         if (!catalog().cluster.equals(cluster)) {
@@ -210,18 +231,23 @@ public record Repository(Storage storage, BackupKey key, Path work) {
 
     /// The names under which an object is stored.
     public static List<String> copies(String name) {
-        return name.contains("/mail-") ? List.of(name) : List.of(name, name + ".copy");
+        return PackName.isMail(name) ? List.of(name) : List.of(name, name + ".copy");
     }
 
     /// Stores a temporary file, and deletes it.
     Point.Pack store(String name, Path plain, long content) throws IOException {
         Path sealed = temporary();
         try {
-            try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(sealed), BUFFER_BYTES);
-                    OutputStream out = new MailGzip(key.encrypting(file))) {
-                Files.copy(plain, out);
+            MessageDigest digest = DigestUtils.getSha256Digest();
+            try (OutputStream file = new BufferedOutputStream(
+                            new DigestOutputStream(Files.newOutputStream(sealed, StandardOpenOption.WRITE), digest),
+                            BUFFER_BYTES);
+                    OutputStream out =
+                            PackName.isZstd(name) ? key.encrypting(file) : new MailGzip(key.encrypting(file));
+                    InputStream in = Files.newInputStream(plain)) {
+                IOUtils.copy(in, out, BUFFER_BYTES);
             }
-            String sha256 = Sha256.of(sealed);
+            String sha256 = HexFormat.of().formatHex(digest.digest());
             for (String copy : copies(name).reversed()) { // that which is read first decides
                 storage.put(copy, sealed, sha256);
             }
@@ -232,14 +258,16 @@ public record Repository(Storage storage, BackupKey key, Path work) {
         }
     }
 
-    /// Gets an object's content, as far as it can be read.
+    /// Gets an object's content, as far as it can be read. A zstd pack stays compressed.
     ///
     /// @return whether that is all of it
     boolean fetch(String name, Path plain) throws IOException {
         Path sealed = temporary();
         try {
             for (String copy : copies(name)) {
-                if (storage.get(copy, sealed) && unseal(sealed, plain)) {
+                Optional<Path> inPlace = storage.file(copy).filter(_ -> PackName.isMail(name));
+                if ((inPlace.isPresent() || storage.get(copy, sealed))
+                        && unseal(inPlace.orElse(sealed), plain, !PackName.isZstd(name))) {
                     return true;
                 }
             }
@@ -249,12 +277,12 @@ public record Repository(Storage storage, BackupKey key, Path work) {
         }
     }
 
-    private boolean unseal(Path sealed, Path plain) throws IOException {
+    private boolean unseal(Path sealed, Path plain, boolean gzip) throws IOException {
         try (FileChannel file = FileChannel.open(sealed);
                 OutputStream out = Files.newOutputStream(plain, StandardOpenOption.WRITE)) {
             InputStream in;
             try {
-                in = new GZIPInputStream(key.decrypting(file), 8192);
+                in = gzip ? new GZIPInputStream(key.decrypting(file), 8192) : key.decrypting(file);
             } catch (IOException | RuntimeException _) {
                 return false;
             }

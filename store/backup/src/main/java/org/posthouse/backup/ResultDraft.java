@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A [BackupResult] in the making. Other threads read only its progress.
+/// A [BackupResult] in the making. Other threads may count, add problems and read its progress.
 public final class ResultDraft {
     private static final Logger LOG = LoggerFactory.getLogger(ResultDraft.class);
     private static final int PROBLEMS_MAX = 200;
@@ -28,6 +29,17 @@ public final class ResultDraft {
     private final List<String> problems = new ArrayList<>();
     private final AtomicLong messages = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
+
+    private volatile Supplier<String> shown = () -> messages() == 0 ? "working" : progress();
+
+    /// What the waiting command prints.
+    String shown() {
+        return shown.get();
+    }
+
+    void showAs(Supplier<String> text) {
+        shown = text;
+    }
 
     void count(long moreMessages, long moreBytes) {
         messages.addAndGet(moreMessages);
@@ -48,7 +60,7 @@ public final class ResultDraft {
                 Locale.ROOT, "%,d message%s (%s)", messages(), messages() == 1 ? "" : "s", BackupResult.size(bytes()));
     }
 
-    void problem(String text) {
+    synchronized void problem(String text) {
         LOG.warn("{}", LogText.escaped(text));
         if (problems.size() <= PROBLEMS_MAX) {
             problems.add(problems.size() < PROBLEMS_MAX ? text : "see the node's log for more problems");

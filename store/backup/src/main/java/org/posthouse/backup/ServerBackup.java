@@ -1,5 +1,6 @@
 package org.posthouse.backup;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -218,9 +219,15 @@ final class ServerBackup {
 
     private Map<Long, Point.Ref> bodies(Stream<Long> ids) throws IOException {
         Map<Long, Point.Ref> refs = new HashMap<>();
-        store.bodies(
-                ids.distinct().toList(),
-                (id, length, bytes) -> refs.put(id, run.mail.add(group + "/mail/" + id + ".eml", length, bytes)));
+        StoreSnapshot.BodyReader packing =
+                (id, length, bytes) -> refs.put(id, run.mail.add(group + "/mail/" + id + ".eml", length, bytes));
+        if (run.mail.framed()) {
+            store.storedBodies(
+                    ids.distinct().toList(),
+                    (id, _, stored) -> packing.read(id, new DataInputStream(stored).readLong(), stored));
+        } else {
+            store.bodies(ids.distinct().toList(), packing);
+        }
         return refs;
     }
 

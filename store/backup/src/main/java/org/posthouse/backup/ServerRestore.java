@@ -11,13 +11,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.directory.MovingUsers;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FillStep;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
@@ -49,6 +54,7 @@ final class ServerRestore {
     private final MailRestore mail;
     private Map<String, List<Point.Memos>> pagesByTable; // null until it is needed
     private final UserMail store;
+    private final Function<String, UserMail> users;
 
     ServerRestore(
             Point.Server saved,
@@ -60,6 +66,7 @@ final class ServerRestore {
         this.saved = saved;
         this.reader = reader;
         this.live = live;
+        this.users = users;
         this.age = age;
         this.report = report;
         this.mail = new MailRestore(reader, users, live, age, report);
@@ -92,6 +99,53 @@ final class ServerRestore {
     void account(String user, Point.Account account, String below, boolean resumed) throws IOException {
         threadsOf(user);
         mail.account(account, new MailRestore.Route(user, user, below), resumed);
+    }
+
+    /// Applies the users' holds, and makes their folders and the server's own, for a [LiveRestore] to fill.
+    void outline(ClusterImage image, Set<String> residents) throws IOException {
+        Set<String> accounts = new TreeSet<>();
+        for (String user : residents) {
+            if (LegalHolds.has(image, user)) {
+                store.execute(new Action.SetHold(user, true));
+                accounts.add(HeldMail.account(user));
+            }
+        }
+        recordsOf(accounts);
+        accounts.addAll(residents);
+        accounts.addAll(List.of(QUARANTINE, Mailbox.LESSONS, Mailbox.PUBLIC, Mailbox.SHARED));
+        accounts.retainAll(saved.accounts().keySet());
+        Set<String> present = new HashSet<>(live.users());
+        try (var commits = new RestoreWorkers(RestoreWorkers.COMMITS, Thread.ofVirtual())) {
+            for (String user : accounts) {
+                Optional<Point.Account> account = readAccount(user);
+                if (account.isEmpty()) {
+                    continue;
+                }
+                // Article numbers, and the records of the quarantine and of imports, name messages by UID.
+                boolean keepsUids = !(residents.contains(user) || user.equals(Mailbox.SHARED))
+                        || image.registry().get(MovingUsers.TABLE, user).isPresent();
+                AccountOutline outline = outline(user, account.get(), keepsUids);
+                commits.start(() -> {
+                    for (FillStep step : outline.steps()) {
+                        store.execute(new Action.Restore(step));
+                    }
+                    if (present.contains(user)) {
+                        MailRestore.dropDefaults(users.apply(user), account.get(), List.of());
+                    }
+                });
+            }
+            commits.await();
+        }
+    }
+
+    private AccountOutline outline(String user, Point.Account account, boolean keepsUids) throws IOException {
+        AccountOutline outline = new AccountOutline(user, account.mailbox());
+        for (StoreSnapshot.Folder folder :
+                MailRestore.restorable(account.mailbox().folders())) {
+            long uidNext = mail.numbers().uidNext(store, folder, new MailRestore.Route(user, user, ""), Map.of());
+            outline.add(folder, folder.uidValidity() + Math.max(1, age.toSeconds()), uidNext, keepsUids);
+        }
+        return outline;
     }
 
     /// Before the user's messages, since each is indexed under its thread as soon as it is there.
@@ -225,23 +279,31 @@ final class ServerRestore {
         }
     }
 
-    private void records(Predicate<String> tables) throws IOException {
+    void records(Predicate<String> tables) throws IOException {
         records(tables, EnumSet.of(RecordLifetime.PERMANENT, RecordLifetime.STORE));
     }
 
     private void records(Predicate<String> tables, Set<RecordLifetime> lifetimes) throws IOException {
         RecordRestore restore = new RecordRestore(live);
-        for (Point.Memos page : saved.memos()) {
-            String table = page.page().table();
-            if (!tables.test(table)) {
-                continue;
+        try (var commits = new RestoreWorkers(RestoreWorkers.COMMITS, Thread.ofVirtual())) {
+            String previous = "";
+            for (Point.Memos page : saved.memos()) {
+                String table = page.page().table();
+                if (!tables.test(table)) {
+                    continue;
+                }
+                SortedMap<String, String> memos = texts(page);
+                memos.keySet().removeIf(key -> !lifetimes.contains(RecordLifetime.of(table, key)));
+                var writes = new Action.Remember(table, restore.writes(table, memos, System.currentTimeMillis()));
+                if (table.equals(previous)) { // The states of its kinds must rise.
+                    commits.await();
+                }
+                if (!writes.memos().isEmpty()) {
+                    commits.start(() -> store.execute(writes));
+                }
+                previous = table;
             }
-            SortedMap<String, String> memos = texts(page);
-            memos.keySet().removeIf(key -> !lifetimes.contains(RecordLifetime.of(table, key)));
-            memos = restore.writes(table, memos, System.currentTimeMillis());
-            if (!memos.isEmpty()) {
-                store.execute(new Action.Remember(table, memos));
-            }
+            commits.await();
         }
     }
 

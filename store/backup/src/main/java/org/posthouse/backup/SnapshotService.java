@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
@@ -29,6 +30,7 @@ record SnapshotService(BackupHost host) implements LinkService {
         ACCOUNT,
         MESSAGES,
         BODIES,
+        STORED_BODIES,
         MEMO_PAGES,
         MEMOS,
         QUEUED
@@ -86,7 +88,8 @@ record SnapshotService(BackupHost host) implements LinkService {
             case MESSAGES ->
                 BackupJson.send(
                         out, store.messages(BackupJson.receive(in, Long.class), BackupJson.receive(in, Long.class)));
-            case BODIES -> bodies(store, BackupJson.receive(in, Long[].class), out);
+            case STORED_BODIES -> bodies(store::storedBodies, BackupJson.receive(in, Long[].class), out);
+            case BODIES -> bodies(store::bodies, BackupJson.receive(in, Long[].class), out);
             case MEMO_PAGES -> BackupJson.send(out, store.memoPages());
             case MEMOS ->
                 BackupJson.send(
@@ -96,10 +99,12 @@ record SnapshotService(BackupHost host) implements LinkService {
     }
 
     /// Sends the first few, each behind its length, then -1.
-    private static void bodies(StoreSnapshot store, Long[] ids, DataOutputStream out) throws IOException {
+    private static void bodies(
+            IOBiConsumer<List<Long>, StoreSnapshot.BodyReader> store, Long[] ids, DataOutputStream out)
+            throws IOException {
         long[] sent = {0};
         for (int i = 0; i < ids.length && sent[0] < RemoteSnapshot.BATCH_BYTES; i++) {
-            store.bodies(List.of(ids[i]), (_, length, bytes) -> {
+            store.accept(List.of(ids[i]), (_, length, bytes) -> {
                 out.writeLong(length);
                 sent[0] += bytes.transferTo(out);
             });

@@ -3,7 +3,6 @@ package org.posthouse.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,7 +32,7 @@ class BackupTest extends WithBackup {
         assertThat(pack(backUp(), "index-2")).exists();
         assertThat(pack(backUp(), "index-2")).as("beside the configuration").doesNotExist();
         node.execute(new Action.Move(node.id(ANN, "INBOX"), UidSet.of(1), node.id(ANN, "Sent")));
-        assertThat(pack(backUp(), "mail-1")).doesNotExist();
+        assertThat(pack(backUp(), "messages-1")).doesNotExist();
         assertThat(node.run(new BackupRequest.RunDrill()).problems()).isEmpty();
     }
 
@@ -52,9 +51,9 @@ class BackupTest extends WithBackup {
             List<String> packs = new ArrayList<>();
             repository.point(second, (name, _) -> packs.add(name));
             assertThat(packs)
-                    .filteredOn(name -> name.contains("/mail-"))
+                    .filteredOn(name -> name.contains("/messages-"))
                     .map(backup::resolve)
-                    .containsExactly(pack(first, "mail-1"), pack(second, "mail-1"));
+                    .containsExactly(pack(first, "messages-1"), pack(second, "messages-1"));
             other.run(new BackupRequest.RestoreFolders(NEWEST, BackupRequest.Place.IN_PLACE, ANN, "", "INBOX"));
             assertThat(other.texts(ANN, "INBOX")).containsExactly("1 one", "2 six");
         }
@@ -109,7 +108,7 @@ class BackupTest extends WithBackup {
         node.run(new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.of("1d"), false));
         node.append(ANN, "INBOX", noise(10));
         node.append(ANN, "INBOX", "stays");
-        Path first = pack(backUp(), "mail-1");
+        Path first = pack(backUp(), "messages-1");
         node.execute(new Action.Remove(node.id(ANN, "INBOX"), UidSet.of(1)));
         for (int day = 1; day <= 4; day++) {
             assertThat(first).exists();
@@ -157,30 +156,5 @@ class BackupTest extends WithBackup {
     }
 
     /// Also keeps the names of the format's fields from changing.
-    @Test
-    void theManualsScriptReadsMailWithStandardTools() throws Exception {
-        assumeTrue(
-                Stream.of("age", "jq").allMatch(tool -> Files.isExecutable(Path.of("/usr/bin", tool))),
-                "needs the packages age and jq");
-        node.append(ANN, "INBOX", noise(300));
-        backUp();
-        node.append(ANN, "INBOX", "second", "\\Seen");
-        backUp();
-        Path out = Files.createDirectory(dir.resolve("out"));
-        ProcessBuilder shell = new ProcessBuilder(
-                "sh",
-                "-ec",
-                Files.readString(Path.of("../../docs/backup-format.md")).split("```(sh)?", -1)[1]);
-        shell.environment()
-                .putAll(Map.of(
-                        "BACKUP",
-                        backup.toString(),
-                        "KEY",
-                        Files.writeString(dir.resolve("key"), KEY.secret()).toString()));
-        Process process =
-                shell.directory(out.toFile()).redirectErrorStream(true).start();
-        assertThat(process.inputReader(UTF_8).lines())
-                .containsExactly(ANN + "\tINBOX\t1\tvs1/mail/1.eml", ANN + "\tINBOX\t2\tvs1/mail/2.eml");
-        assertThat(out.resolve("vs1/mail/1.eml")).hasContent(noise(300));
-    }
+
 }

@@ -27,9 +27,9 @@ class DamageTest extends WithBackup {
     void whatCanBeReadIsRestoredAndTheRestNamed() throws IOException {
         node.append(ANN, "A", "before the damage");
         node.append(ANN, "A", noise(200));
-        Path flipped = pack(backUp(), "mail-1");
+        Path flipped = pack(backUp(), "messages-1");
         node.append(ANN, "A", "in a missing pack");
-        Path missing = pack(backUp(), "mail-1");
+        Path missing = pack(backUp(), "messages-1");
         node.append(ANN, "A", "whole");
         backUp();
         flip(flipped, 0.9);
@@ -46,11 +46,11 @@ class DamageTest extends WithBackup {
     @Test
     void aDrillFindsDamageAndTheNextBackupHealsIt() throws IOException {
         node.append(ANN, "A", "one");
-        flip(pack(backUp(), "mail-1"), 0.1);
+        flip(pack(backUp(), "messages-1"), 0.1);
         node.run(new BackupRequest.RunDrill());
-        assertThat(node.status().drillFailure()).contains("mail-1");
+        assertThat(node.status().drillFailure()).contains("messages-1");
         assertThat(node.status().lastDrill()).isZero();
-        Files.delete(pack(backUp(), "mail-1"));
+        Files.delete(pack(backUp(), "messages-1"));
         backUp();
         assertThat(node.run(new BackupRequest.RunDrill()).messages()).isEqualTo(1);
         assertThat(node.status().drillFailure()).isEmpty();
@@ -95,7 +95,7 @@ class DamageTest extends WithBackup {
         Files.createSymbolicLink(backup.resolve(Repository.pointName(next) + ".part"), Path.of("/dev/full"));
         assertThatThrownBy(this::backUp).hasMessageContaining("cannot be written");
         assertThat(points()).containsExactly(first);
-        assertThat(pack(next, "mail-1")).doesNotExist();
+        assertThat(pack(next, "messages-1")).doesNotExist();
         assertThat(node.status().lastBackup()).isEqualTo(last);
         assertThat(node.status().problems(0))
                 .extracting(BackupStatus.Problem::id)
@@ -111,12 +111,13 @@ class DamageTest extends WithBackup {
                 .hasMessageStartingWith("a backup is running on old");
         Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
         Path left;
-        try (BackupRun run = new BackupRun(repository, repository.catalog(), node.now, () -> {}, new ResultDraft());
+        try (BackupRun run = new BackupRun(
+                        repository, repository.catalog(), Repository.FORMAT, node.now, () -> {}, new ResultDraft());
                 HeldSnapshots stores = new HeldSnapshots(node)) {
             left = pack(
                     run.write(new Point.Configuration(node.image(), Map.of()), stores)
                             .id(),
-                    "mail-1");
+                    "messages-1");
         }
         node.tick();
         assertThat(node.status().backupFailure()).isEqualTo("old stopped during the backup");

@@ -63,7 +63,7 @@ class DrillTest extends WithBackup {
     @Test
     void aLargePointIsDrilledFromTheSavedPositionWhichAFailureKeeps() throws IOException {
         node.append(BOB, "A", "his");
-        Path his = pack(backUp(), "mail-1");
+        Path his = pack(backUp(), "messages-1");
         node.append(ANN, "A", "hers");
         Repository repository = new Repository(new FolderStorage(backup), KEY, dir);
         Point point = repository.point(backUp()).orElseThrow();
@@ -112,7 +112,7 @@ class DrillTest extends WithBackup {
                     "",
                     new BackupRequest.Setup(Optional.empty(), Optional.empty(), Optional.of("1d"), false)));
             node.append(ANN, "A", "one");
-            String pack = "our backups/packs/" + backUp() + "/mail-1.tar.gz.age";
+            String pack = "our backups/packs/" + backUp() + "/messages-1.tar.zst.age";
             AtomicBoolean reading = new AtomicBoolean();
             bucket.faults = request -> request.equals("GET " + pack) && !reading.getAndSet(true) ? answer.join() : 0;
             FutureTask<BackupResult> drill = startDrill();
@@ -140,7 +140,7 @@ class DrillTest extends WithBackup {
         try (FakeBucket bucket = new FakeBucket()) {
             node.run(new BackupRequest(Optional.of(bucket.target()), "", SETUP));
             node.append(ANN, "A", "one");
-            String pack = "packs/" + backUp() + "/mail-1.tar.gz.age";
+            String pack = "packs/" + backUp() + "/messages-1.tar.zst.age";
             bucket.objects.get("our backups/" + pack)[0] ^= 1;
             AtomicBoolean writing = new AtomicBoolean();
             bucket.faults = request ->

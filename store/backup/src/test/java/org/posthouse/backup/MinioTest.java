@@ -100,7 +100,7 @@ class MinioTest extends WithBackup {
     }
 
     private static String mailPack(String point) {
-        return "packs/" + point + "/mail-1.tar.gz.age";
+        return "packs/" + point + "/messages-1.tar.zst.age";
     }
 
     private BackupResult backUpAfter(int days) throws IOException {
@@ -172,11 +172,11 @@ class MinioTest extends WithBackup {
         Path file = Files.writeString(dir.resolve("leftover"), "x");
         for (int i = 0; i < 340; i++) { // with its marker, each has three of a page's 1,000 entries
             for (int version = 0; version < 2; version++) {
-                bucket.put("packs/" + first + "/mail-" + (i + 2) + ".tar.gz.age", file, Sha256.of(file));
+                bucket.put("packs/" + first + "/messages-" + (i + 2) + ".tar.zst.age", file, Sha256.of(file));
             }
         }
         assertThat(backUpAfter(3).notes()).isEmpty();
-        assertThat(versions("packs/" + first + "/mail-")).isZero();
+        assertThat(versions("packs/" + first + "/messages-")).isZero();
         assertThat(versions(Repository.pointName(first))).isZero();
         assertThat(versions(Repository.CATALOG + ".copy"))
                 .as("before, during and after the run")
@@ -237,7 +237,12 @@ class MinioTest extends WithBackup {
         };
         try (HeldSnapshots stores = new HeldSnapshots(node);
                 BackupRun run = new BackupRun(
-                        repository(), repository().catalog(), node.now, killAtSecondCheckpoint, new ResultDraft())) {
+                        repository(),
+                        repository().catalog(),
+                        Repository.FORMAT,
+                        node.now,
+                        killAtSecondCheckpoint,
+                        new ResultDraft())) {
             assertThatThrownBy(() -> run.write(new Point.Configuration(node.image(), Map.of()), stores))
                     .hasMessageContaining(minio.endpoint());
         } finally {
@@ -248,7 +253,7 @@ class MinioTest extends WithBackup {
 
         BackupResult resumed = backUpAfter(7);
         assertThat(resumed.notes()).anyMatch(note -> note.startsWith("Resumed"));
-        assertThat(versions("packs/" + resumed.point() + "/mail-")).isEqualTo(3);
+        assertThat(versions("packs/" + resumed.point() + "/messages-")).isEqualTo(3);
         assertLocked(resumed, 30);
         backUpAfter(3);
         BackupResult drill = node.run(new BackupRequest.RunDrill(true));

@@ -77,7 +77,7 @@ class MissingRestoreTest extends WithBackup {
         String first = backUp();
         node.append(ANN, "INBOX", "two");
         backUp();
-        Files.delete(pack(first, "mail-1"));
+        Files.delete(pack(first, "messages-1"));
         remove("INBOX", 1, 2);
         assertThat(missing("").problems()).singleElement().asString().contains("INBOX: 1 of");
         assertThat(node.texts(ANN, "INBOX")).containsExactly("3 two");

@@ -155,11 +155,11 @@ class MovedMailTest extends WithBackup {
         backUp();
         moveAnn("vs1", "vs2");
         moveLeads();
-        assertThat(pack(backUp(), "mail-1")).doesNotExist();
+        assertThat(pack(backUp(), "messages-1")).doesNotExist();
         moveAnn("vs2", "vs1");
         moveAnn("vs1", "vs2");
-        assertThat(pack(backUp(), "mail-1")).doesNotExist();
-        assertThat(pack(points().getFirst(), "mail-1")).exists();
+        assertThat(pack(backUp(), "messages-1")).doesNotExist();
+        assertThat(pack(points().getFirst(), "messages-1")).exists();
         assertThat(node.run(new BackupRequest.RunDrill()).problems()).isEmpty();
     }
 

@@ -76,12 +76,12 @@ class RestoreTest extends WithBackup {
     }
 
     @Test
-    void anInterruptedRestoreGoesOn() throws IOException {
+    void anInterruptedOfflineRestoreGoesOn() throws IOException {
         node.append(ANN, "INBOX", "hers");
         node.append(BOB, "INBOX", "his");
         backUp();
         try (OneNode other = new OneNode(dir.resolve("new"))) {
-            BackupRequest restore = named(new BackupRequest.RestoreCluster(NEWEST, false));
+            BackupRequest restore = named(new BackupRequest.RestoreCluster(NEWEST, false, true));
             other.unreachable = BOB;
             assertThatThrownBy(() -> other.run(restore)).hasMessage("no owner");
             assertThat(other.status().problems(0)).map(BackupStatus.Problem::id).containsExactly("restore");

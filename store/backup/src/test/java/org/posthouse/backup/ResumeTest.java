@@ -49,7 +49,7 @@ class ResumeTest extends WithBackup {
 
     private long mailPacks(String run) throws IOException {
         return repository().names("packs/" + run + "/").stream()
-                .filter(name -> name.contains("/mail-"))
+                .filter(name -> name.contains("/messages-"))
                 .count();
     }
 
@@ -66,9 +66,9 @@ class ResumeTest extends WithBackup {
 
     @Test
     void eachRunContinuesFromTheLastCheckpointAndUnusedPacksGoInTheEnd() throws IOException {
-        String first = failAt("mail-4");
+        String first = failAt("messages-4");
         node.now = node.now.plus(Duration.ofDays(7));
-        String second = failAt("mail-3");
+        String second = failAt("messages-3");
         assertThat(points()).isEmpty();
         node.execute(new Action.Delete(ANN, "A"));
         node.execute(new Action.Move(node.id(BOB, "B"), UidSet.of(1), node.id(BOB, "A")));
@@ -84,13 +84,13 @@ class ResumeTest extends WithBackup {
             repository().point(id, (name, _) -> needed.addAll(Repository.copies(name)));
         }
         assertThat(repository().names("packs/")).containsExactlyInAnyOrderElementsOf(needed);
-        assertThat(pack(first, "mail-1")).doesNotExist();
+        assertThat(pack(first, "messages-1")).doesNotExist();
         assertRestores(node);
     }
 
     @Test
     void anotherLineageResumesOnlyBodiesWithTheSameChecksum() throws IOException {
-        failAt("mail-5");
+        failAt("messages-5");
         try (OneNode other = new OneNode(dir.resolve("other"), ANN, BOB)) {
             fill(other, "b");
             other.now = node.now;
@@ -102,21 +102,21 @@ class ResumeTest extends WithBackup {
 
     @Test
     void whatAFailedRunHasLostIsStoredAgain() throws IOException {
-        String failed = failAt("mail-5");
+        String failed = failAt("messages-5");
         repository().delete(BackupCheckpoint.name(failed, 1));
-        Files.delete(pack(failed, "mail-3"));
+        Files.delete(pack(failed, "messages-3"));
         assertThat(mailPacks(backUp())).isEqualTo(5);
         assertRestores(node);
     }
 
     @Test
     void aRunThatIsNeverCompletedExpires() throws IOException {
-        String failed = failAt("mail-3");
+        String failed = failAt("messages-3");
         assertThat(mailPacks(failed)).isEqualTo(2);
         node.now = node.now.plus(Duration.ofDays(91));
-        failAt("mail-1");
+        failAt("messages-1");
         assertThat(mailPacks(failed)).isEqualTo(2);
-        failAt("mail-1");
+        failAt("messages-1");
         assertThat(backup.resolve("packs").resolve(failed)).doesNotExist();
     }
 

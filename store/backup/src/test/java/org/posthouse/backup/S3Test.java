@@ -85,9 +85,9 @@ class S3Test extends WithBackup {
 
             Repository repository =
                     new Repository(new S3Storage(bucket.target(), Duration.ofMinutes(1), Duration.ZERO), KEY, dir);
-            bucket.faults = request -> request.contains("/mail-") ? 503 : 0;
-            try (BackupRun run =
-                    new BackupRun(repository, repository.catalog(), node.now, () -> {}, new ResultDraft())) {
+            bucket.faults = request -> request.contains("/messages-") ? 503 : 0;
+            try (BackupRun run = new BackupRun(
+                    repository, repository.catalog(), Repository.FORMAT, node.now, () -> {}, new ResultDraft())) {
                 assertThatThrownBy(() -> run.write(new Point.Configuration(node.image(), Map.of()), stores))
                         .hasMessageContaining("503: Trouble");
             }
@@ -104,7 +104,7 @@ class S3Test extends WithBackup {
             String first = backUp();
             backUp();
             assertThat(bucket.objects.keySet())
-                    .filteredOn(key -> key.contains("/mail-"))
+                    .filteredOn(key -> key.contains("/messages-"))
                     .hasSize(1);
             node.run(new BackupRequest.Forget(first));
             node.execute(new Action.Delete(ANN, "A"));

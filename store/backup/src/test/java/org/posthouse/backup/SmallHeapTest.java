@@ -21,7 +21,7 @@ import org.posthouse.testkit.Wait;
 /// Backup, cleanup and check of a point whose manifest does not fit the heap. `-Dposthouse.test.packs=1300000` is 5 TB.
 class SmallHeapTest {
     private static final String FIRST = "20260301T000000Z";
-    private static final String SERIES = "packs/" + FIRST + "/mail-";
+    private static final String SERIES = "packs/" + FIRST + "/messages-";
 
     @Test
     void packsAreNotKeptOnTheHeap(@TempDir Path dir) throws Exception {
@@ -66,7 +66,7 @@ class SmallHeapTest {
         Instant now = Point.time(FIRST).plus(Duration.ofDays(2));
         Repository.Catalog catalog = repository.catalog();
         ResultDraft report = new ResultDraft();
-        try (BackupRun run = new BackupRun(repository, catalog, now, () -> {}, report)) {
+        try (BackupRun run = new BackupRun(repository, catalog, Repository.FORMAT, now, () -> {}, report)) {
             for (String name : stored) {
                 if (run.reusable(name) && PackName.of(name).number() > 10) {
                     run.use(name, 1);

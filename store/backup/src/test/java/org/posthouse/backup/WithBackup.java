@@ -54,7 +54,8 @@ abstract class WithBackup {
     }
 
     Path pack(String point, String name) {
-        return backup.resolve("packs/" + point + "/" + name + ".tar.gz.age");
+        return backup.resolve(
+                "packs/" + point + "/" + name + (name.startsWith(PackName.ZSTD_MAIL) ? ".tar.zst.age" : ".tar.gz.age"));
     }
 
     BackupResult restoreFolder(String name, BackupRequest.Place place) throws IOException {

@@ -4,7 +4,8 @@ import java.util.List;
 import org.posthouse.mail.UidSet;
 
 /// What a restore needs besides [Action.Import], as part of [Action.Restore].
-public sealed interface RestoreStep {
+public sealed interface RestoreStep
+        permits RestoreStep.Install, RestoreStep.SkipIds, RestoreStep.Stage, RestoreStep.Requeue, FillStep {
     /// Gives a filled folder its name. A folder that had the name goes, but first hands over all messages that the
     /// restore does not bring: also those that arrived a moment ago.
     ///

@@ -8,19 +8,25 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.testkit.Dovecot;
+import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -71,7 +77,7 @@ final class BackupBench implements Callable<Integer> {
             description = "Where temporary folders are made. Default: ${DEFAULT-VALUE}.")
     private Path parent;
 
-    private final Table table = new Table("", "seconds", "MB stored");
+    private final Table table = new Table("", "seconds", "MB stored", "CPU seconds of nodes");
 
     private interface Step {
         void run() throws IOException;
@@ -123,14 +129,51 @@ final class BackupBench implements Callable<Integer> {
             return;
         }
         try (RunningSample cluster = RunningSample.start(folder.resolve("new"), layout)) {
-            measure(
-                    "posthouse: restore",
-                    cluster.processes(),
-                    backup,
-                    () -> cluster.command(LIMIT, "restore", "cluster", "--from=" + backup, key));
-            if (target(cluster.imap(1), RunningSample.PASSWORD).messages() != stored) {
+            double[] served = {0};
+            measure("posthouse: restore", cluster.processes(), backup, () -> {
+                long begun = System.nanoTime();
+                var over = new AtomicBoolean();
+                var waiting =
+                        CompletableFuture.supplyAsync(() -> awaitService(cluster, over), Thread::startVirtualThread);
+                try {
+                    cluster.command(LIMIT, "restore", "cluster", "--from=" + backup, key);
+                } finally {
+                    over.set(true);
+                }
+                served[0] = (waiting.join() - begun) / 1e9;
+            });
+            table.row("posthouse: users served after", String.format(Locale.ROOT, "%.1f", served[0]), "", "");
+            if (target(cluster.imap(1), RunningSample.PASSWORD).messages() != stored + 1) {
                 throw new IOException("the restored cluster does not have the " + stored + " messages");
             }
+        }
+    }
+
+    /// Waits until the user who is restored last has saved mail, and a new message for them is accepted.
+    ///
+    /// @return when that was, by [System#nanoTime]
+    private long awaitService(RunningSample cluster, AtomicBoolean over) {
+        String user = Collections.max(USERS.subList(0, Math.clamp(messages / BATCH, 1, USERS.size())));
+        for (int triesLeft = 10; triesLeft > 0; triesLeft -= over.get() ? 1 : 0) {
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+            if (serves(cluster, user)) {
+                return System.nanoTime();
+            }
+        }
+        throw new IllegalStateException("the restored cluster does not serve " + user);
+    }
+
+    private static boolean serves(RunningSample cluster, String user) {
+        try (ImapClient imap = ImapClient.login(cluster.imap(1), user, RunningSample.PASSWORD, Wait.PATIENCE)) {
+            if (imap.select("INBOX").exists() == 0) {
+                return false;
+            }
+            try (var smtp = SmtpClient.connect(SmtpClient.Protocol.SMTP, cluster.smtp(1), Wait.PATIENCE)) {
+                return smtp.deliver("eve@example.net", user, MarkedMessage.of("new", user, 2000))
+                        .positive();
+            }
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -226,7 +269,9 @@ final class BackupBench implements Callable<Integer> {
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }
         long begun = System.nanoTime();
+        long cpuBefore = processes.stream().mapToLong(Processes::cpuMillis).sum();
         step.run();
+        long cpu = processes.stream().mapToLong(Processes::cpuMillis).sum() - cpuBefore;
         double seconds = (System.nanoTime() - begun) / 1e9;
         try (Stream<Path> files = Files.walk(repository)) {
             long bytes = files.filter(Files::isRegularFile)
@@ -235,7 +280,8 @@ final class BackupBench implements Callable<Integer> {
             table.row(
                     name,
                     String.format(Locale.ROOT, "%.1f", seconds),
-                    String.format(Locale.ROOT, "%,.1f", bytes / 1048576.0));
+                    String.format(Locale.ROOT, "%,.1f", bytes / 1048576.0),
+                    processes.isEmpty() ? "" : String.format(Locale.ROOT, "%.1f", cpu / 1e3));
         }
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,14 +13,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.posthouse.testkit.MarkedMessage;
+import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.RunningCluster;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.SingleMachine;
 import org.posthouse.testkit.SmtpClient;
+import org.posthouse.testkit.Wait;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,11 +34,11 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "A cluster with weeks of restore points is lost, and restored with the manual's commands while"
-                + " mail keeps arriving. Nothing may bounce, and no restore point may expire.")
+                + " mail keeps arriving, a user works, and the node is killed. Nothing may bounce or be undone,"
+                + " and no restore point may expire.")
 final class RestoreCampaign extends Campaign {
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(10);
     private static final String KEEP = "30d 10y";
-    private static final int DAYS = 21;
 
     /// Mailboxes by recipient: two virtual servers, a second domain and an alias.
     private static final Map<String, String> MAILBOXES = Map.of(
@@ -54,8 +59,12 @@ final class RestoreCampaign extends Campaign {
             description = "Where the backup's temporary folder is made; nodes refuse /tmp. Default: ${DEFAULT-VALUE}.")
     private Path backupParent;
 
+    @Option(names = "--days", defaultValue = "21", description = "Restore points, 6 to 29. Default: ${DEFAULT-VALUE}.")
+    private int days;
+
     private final AtomicInteger ids = new AtomicInteger();
     private final AtomicInteger deferrals = new AtomicInteger();
+    private final ReentrantReadWriteLock sending = new ReentrantReadWriteLock();
 
     @Override
     public String title() {
@@ -98,7 +107,10 @@ final class RestoreCampaign extends Campaign {
             try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
                 MAILBOXES.keySet().forEach(recipient -> senders.execute(() -> keepSending(fresh, recipient, stop)));
                 try {
+                    EarlyUser user = new EarlyUser(fresh, report());
+                    interrupt(fresh, user, backup, key, before.getFirst());
                     followManual(fresh, Map.of("/mnt/backup", backup, "FILE", key));
+                    user.expectEverything();
                 } finally {
                     stop.countDown();
                 }
@@ -110,7 +122,7 @@ final class RestoreCampaign extends Campaign {
             expectKept(fresh, ledger());
             List<String> after = points(fresh);
             report().expect(
-                            before.size() == DAYS && after.containsAll(before) && after.size() > DAYS,
+                            before.size() == days && after.containsAll(before) && after.size() > days,
                             "all %d restore points are among the %d after the next backup",
                             before.size(),
                             after.size());
@@ -124,7 +136,7 @@ final class RestoreCampaign extends Campaign {
 
     /// Mail and one backup on each of the last days.
     private void fill(SingleMachine old, ScriptedNames dns, String backup, String key) throws IOException {
-        old.setClock(Duration.ofDays(-DAYS));
+        old.setClock(Duration.ofDays(-days));
         old.setUp(List.of(
                 "setup",
                 "--cluster=acme",
@@ -139,16 +151,68 @@ final class RestoreCampaign extends Campaign {
         old.command("domain", "add", "example.com");
         old.command("user", "add", "bob@example.com", "--virtual-server=vs2", "--password", RunningCluster.PASSWORD);
         old.command("alias", "add", "sales@example.org", "bob@example.com");
+        EarlyUser.addOlder(old);
         // No scheduled run falls into these days.
         old.command("backup", "setup", "--to", backup, "--key-file", key, "--keep", KEEP, "--every=30d", "--at=23:59");
-        for (int day = DAYS; day > 0; day--) {
+        for (int day = days; day > 0; day--) {
             old.setClock(Duration.ofDays(-day));
             for (String recipient : MAILBOXES.keySet()) {
                 if (!send(old, "m" + ids.incrementAndGet(), recipient, 500_000)) {
                     throw new IOException("the first cluster does not accept mail for " + recipient);
                 }
             }
+            if (day == 1) {
+                EarlyUser.addNewer(old);
+            }
             old.command(COMMAND_LIMIT, "backup", "run");
+        }
+    }
+
+    /// Begins a restore that stalls at the oldest mail, since its pack is a pipe, and kills the machine there.
+    private void interrupt(SingleMachine machine, EarlyUser user, String backup, String key, String oldest)
+            throws IOException {
+        Path pack = Stream.of("messages-1.tar.zst.age", "mail-1.tar.gz.age")
+                .map(name -> Path.of(backup, "packs", oldest, name))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow();
+        Path aside = Files.move(pack, Path.of(backup, "aside"));
+        program(machine.folder().resolve("mkfifo.log"), "mkfifo", pack.toString());
+        long begun = System.nanoTime();
+        try (var operator = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<String> setup =
+                    operator.submit(() -> machine.setUp(List.of("setup", "--restore", backup, "--key-file", key)));
+            try {
+                Wait.until("a user is served", user::served);
+                report().say("users are served %.1f s after the start of setup", (System.nanoTime() - begun) / 1e9);
+                user.work();
+                Wait.until(
+                        "new mail is accepted",
+                        () -> ledger().count(Ledger.Outcome.ACKNOWLEDGED) > (days + 1L) * MAILBOXES.size());
+                report().expect(
+                                machine.command("status").contains("Mail is being restored: ") && !setup.isDone(),
+                                "status shows the progress, and setup waits");
+            } finally {
+                sending.writeLock().lock(); // A message without an answer could arrive twice.
+                try {
+                    machine.end();
+                } finally {
+                    sending.writeLock().unlock();
+                }
+            }
+        }
+        Files.move(aside, pack, StandardCopyOption.REPLACE_EXISTING);
+        report().say("the new machine is killed in mid-restore");
+    }
+
+    static void program(Path log, String... line) throws IOException {
+        Process process = new ProcessBuilder(line)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        if (!Processes.ended(process, Wait.PATIENCE) || process.exitValue() != 0) {
+            process.destroyForcibly();
+            throw new IOException(line[0] + " has failed: " + Files.readString(log));
         }
     }
 
@@ -186,6 +250,7 @@ final class RestoreCampaign extends Campaign {
 
     /// @return whether the answer was final
     private boolean send(SingleMachine machine, String id, String recipient, int bytes) {
+        sending.readLock().lock();
         try (SmtpClient client =
                 SmtpClient.connect(SmtpClient.Protocol.SMTP, machine.smtpDoors().getFirst(), SAFE_LIMIT)) {
             client.deliver("eve@example.net", recipient, MarkedMessage.of(id, recipient, bytes));
@@ -200,6 +265,8 @@ final class RestoreCampaign extends Campaign {
             return !e.temporary();
         } catch (IOException _) {
             return false; // nothing listens yet
+        } finally {
+            sending.readLock().unlock();
         }
     }
 

@@ -27,6 +27,7 @@ import org.posthouse.backup.BackupKey;
 import org.posthouse.backup.BackupRequest;
 import org.posthouse.backup.BackupResult;
 import org.posthouse.backup.BackupRetention;
+import org.posthouse.backup.Repository;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.operations.Arg;
@@ -76,7 +77,12 @@ public final class BackupOperations {
                     value = "--take-over",
                     help = "Continue the backup of the cluster that this one replaces, with its"
                             + " schedule and retention.")
-            boolean takeOver)
+            boolean takeOver,
+
+            @Arg(
+                    value = "--format NUMBER",
+                    help = "Of this place and new ones: 1 (gzip) or 2 (zstd, faster; at first for new places).")
+            Optional<Integer> format)
             implements BackupOperation {
         @Override
         public BackupResult run(Invocation call) throws IOException {
@@ -85,8 +91,12 @@ public final class BackupOperations {
             } catch (IllegalArgumentException e) {
                 throw new UsageException(e.getMessage());
             }
+            if (format.filter(number -> number < 1 || number > Repository.FORMAT)
+                    .isPresent()) {
+                throw new UsageException("--format is 1 or 2");
+            }
             BackupRequest.Setup setup = new BackupRequest.Setup(
-                    every.map(BackupOperations::millis), at.map(BackupOperations::today), keep, takeOver);
+                    every.map(BackupOperations::millis), at.map(BackupOperations::today), keep, takeOver, format);
             return setUp(options, call, to, setup);
         }
     }

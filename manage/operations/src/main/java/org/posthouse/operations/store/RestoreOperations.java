@@ -14,8 +14,11 @@ import java.util.Optional;
 import org.posthouse.backup.BackupRequest;
 import org.posthouse.backup.BackupRequest.Place;
 import org.posthouse.backup.BackupResult;
+import org.posthouse.backup.BackupService;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Node;
 import org.posthouse.operations.Arg;
+import org.posthouse.operations.Failures;
 import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
@@ -34,6 +37,7 @@ import org.posthouse.services.text.Since;
             "  posthouse restore message ann invoice march"
         })
 public final class RestoreOperations {
+    public static final String OFFLINE = "Defer mail and logins until all mail is back. Every message keeps its UID.";
     static final String USER = "An address, or shared:SERVER or public:SERVER for those folders.";
 
     private static final String WHERE =
@@ -210,6 +214,7 @@ public final class RestoreOperations {
             is = {CHANGE, LOCAL_ONLY},
             help = {
                 "Restore users, settings, keys and all mail into a new cluster.",
+                "Users are served as soon as their newest mail is back; the command returns when all is.",
                 "On a new machine use 'posthouse setup --restore', which rejects no mail in the meantime.",
                 "If the restore is interrupted, run it again."
             },
@@ -219,11 +224,28 @@ public final class RestoreOperations {
             When when,
 
             @Arg(value = "--in-place", help = "Even if this cluster has mail. Newer mail and users stay.")
-            boolean inPlace)
+            boolean inPlace,
+
+            @Arg(value = "--offline", help = OFFLINE) boolean offline,
+
+            @Arg(value = "--abandon", help = "Give up an interrupted restore, and keep the mail that is back.")
+            boolean abandon)
             implements BackupOperation {
         @Override
         public BackupResult run(Invocation call) throws IOException {
-            return from.run(call, _ -> new BackupRequest.RestoreCluster(when.seconds(), inPlace));
+            if (!abandon) {
+                return from.run(call, _ -> new BackupRequest.RestoreCluster(when.seconds(), inPlace, offline));
+            }
+            if (inPlace || offline || when.at().isPresent()) {
+                throw new UsageException("--abandon cannot be combined with --at, --in-place or --offline");
+            }
+            Failures.requireLevel(call.image(), ClusterImage.THROUGHPUT_LEVEL, "--abandon");
+            Node node = call.image().nodes().values().stream()
+                    .filter(Node::up)
+                    .findFirst()
+                    .orElseThrow();
+            return BackupService.run(
+                    call.control().own(node.name()), new BackupRequest(new BackupRequest.AbandonRestore()), _ -> {});
         }
     }
 }

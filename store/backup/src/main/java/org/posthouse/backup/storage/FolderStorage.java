@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.IOBiConsumer;
 import org.posthouse.backup.Repository;
@@ -66,6 +67,11 @@ public record FolderStorage(Path root) implements Storage {
         } catch (NoSuchFileException _) {
             return false;
         }
+    }
+
+    @Override
+    public Optional<Path> file(String name) {
+        return Optional.of(root.resolve(name)).filter(Files::isRegularFile);
     }
 
     @Override

@@ -357,7 +357,8 @@ public final class ActionCodec {
             case Action.Heard _, Action.Passed _, Action.Note _, Action.StoreFlags _, Action.Copy _, Action.Move _ -> 0;
             case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.OfMailboxes<?> _ -> 0;
             case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Undelete _, Action.Purge _ -> 0;
-            case Action.Restore _, Action.SetHold _, Action.Remember _, Action.Forget _ -> 0;
+            case Action.Restore restore -> FillCodec.bodyBytes(restore.step());
+            case Action.SetHold _, Action.Remember _, Action.Forget _ -> 0;
         };
     }
 

@@ -2,6 +2,8 @@ package org.posthouse.mailstore.apply;
 
 import java.util.stream.Stream;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FillStep;
+import org.posthouse.mailstore.RestoreStep;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.move.MoveStep;
 
@@ -40,7 +42,8 @@ public final class ActionRules {
             case Action.Heard _, Action.Passed _, Action.Note _, Action.StoreFlags _, Action.Move _ -> false;
             case Action.Expunge _, Action.Remove _, Action.ClaimRecent _, Action.Delete _, Action.Rename _ -> false;
             case Action.Subscribe _, Action.SetAcl _, Action.MakeUrlKey _, Action.DropUrlKeys _ -> false;
-            case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Purge _, Action.Restore _ -> false;
+            case Action.Welcome _, Action.DropUser _, Action.HandOver _, Action.Purge _ -> false;
+            case Action.Restore(RestoreStep step) -> step instanceof FillStep.Fill || step instanceof FillStep.Frames;
             case Action.Forget _, Action.SetHold _ -> false;
             case Action.MoveMail move -> move.step() instanceof MoveStep.Ranges;
             case Action.Remember remember ->

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FillStep;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.RestoreStep;
 import org.posthouse.mailstore.StoreException;
@@ -20,12 +21,14 @@ final class RestoreActions {
     private static final int SKIP_IDS = 2;
     private static final int STAGE = 3;
     private static final int REQUEUE = 4;
+    private static final int FILL = 5;
     private static final long UID_MAX = 0xffffffffL;
 
     private RestoreActions() {}
 
     static Action.Done apply(Work work, Action.Restore action) {
         switch (action.step()) {
+            case FillStep step -> FillActions.apply(work, step);
             case RestoreStep.Install install -> install(work, install);
             case RestoreStep.SkipIds skip -> {
                 work.meta.bodyNext = Math.max(work.meta.bodyNext, skip.bodyNext());
@@ -91,6 +94,7 @@ final class RestoreActions {
 
     static void encode(Action.Restore action, ByteWriter asked, ByteWriter rest) {
         switch (action.step()) {
+            case FillStep step -> FillCodec.encode(step, asked.octet(FILL), rest);
             case RestoreStep.Install step -> {
                 step.acl()
                         .encode(asked.octet(INSTALL)
@@ -123,6 +127,7 @@ final class RestoreActions {
                                 asked.number(),
                                 asked.number(),
                                 asked.uids());
+                    case FILL -> FillCodec.decode(asked, rest);
                     case SKIP_IDS -> new RestoreStep.SkipIds(asked.number(), asked.number());
                     case STAGE ->
                         new RestoreStep.Stage(

@@ -116,6 +116,15 @@ public final class RetryDetection {
         return null;
     }
 
+    /// Gives the notes of a mailbox to the one that replaces it.
+    static void redirect(Work work, UUID like, long from, long to) {
+        byte[] key = Keys.unheard(like);
+        List<Note> notes = notes(work, key);
+        notes.replaceAll(
+                old -> old.mailboxId == from ? new Note(old.deliveryId, to, old.uid, old.since, old.keptMillis) : old);
+        write(work, key, notes);
+    }
+
     /// Notes a delivery.
     static void note(Work work, UUID like, long mailbox, long uid, Action.Deliver delivery) {
         byte[] key = Keys.unheard(like);

@@ -20,11 +20,13 @@ import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.FlagPage;
 import org.posthouse.mailstore.index.FlagWord;
+import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.segments.BodyFrame;
 import org.posthouse.mailstore.segments.Segments;
 import org.posthouse.mailstore.views.ViewChange;
 
@@ -344,6 +346,16 @@ public final class Work {
     /// The same for a compressed record of another store.
     void appendCompressed(long bodyId, long offset, byte[] record) {
         place(bodyId, offset, () -> segments.appendRecord(bodyId, offset, record));
+    }
+
+    /// The same for a frame from a backup.
+    void appendFrame(long bodyId, long offset, BodyFrame frame) {
+        if (frame.bytes().length < frame.length() && meta.level >= Meta.LEVEL_OF_COMPRESSION) {
+            place(bodyId, offset, () -> segments.appendFrame(bodyId, offset, frame));
+        } else {
+            byte[] piece = frame.decompress().orElseThrow(() -> new StoreException(Kind.REFUSED, "invalid zstd frame"));
+            append(bodyId, offset, piece, Hashes.crc32c(piece));
+        }
     }
 
     private interface SegmentWrite {

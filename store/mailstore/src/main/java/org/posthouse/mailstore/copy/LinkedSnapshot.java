@@ -2,7 +2,10 @@ package org.posthouse.mailstore.copy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import org.posthouse.mail.Octets;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
@@ -44,6 +48,7 @@ import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.ReadMarks;
 import org.posthouse.mailstore.index.Rows;
 import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.mailstore.segments.StoredBody;
 
 /// A checkpoint of a replica, opened as a storage group of its own. The replica goes on, and may even be closed.
 public final class LinkedSnapshot implements StoreSnapshot {
@@ -222,12 +227,31 @@ public final class LinkedSnapshot implements StoreSnapshot {
             try (MailStore.Body body = group.body(id)) {
                 reader.read(id, body.length(), body.stream(0, body.length()));
             } catch (StoreException e) {
-                throw new IOException(
-                        new Bodies(source).whereabouts(id) + ": " + e.getMessage()
-                                + ". If the next backup fails too, restore its folder --in-place or delete it",
-                        e);
+                throw unreadable(id, e);
             }
         }
+    }
+
+    @Override
+    public void storedBodies(List<Long> ids, BodyReader reader) throws IOException {
+        LongFunction<StoredBody> opener =
+                StoredBody.recordOpener(group, ids.stream().mapToLong(id -> id).toArray());
+        for (long id : ids) {
+            try (StoredBody body = opener.apply(id)) {
+                var length = new ByteArrayInputStream(
+                        ByteBuffer.allocate(Long.BYTES).putLong(body.length()).array());
+                reader.read(id, Long.BYTES + body.recordBytes(), new SequenceInputStream(length, body.records()));
+            } catch (StoreException e) {
+                throw unreadable(id, e);
+            }
+        }
+    }
+
+    private IOException unreadable(long bodyId, StoreException cause) {
+        return new IOException(
+                new Bodies(source).whereabouts(bodyId) + ": " + cause.getMessage()
+                        + ". If the next backup fails too, restore its folder --in-place or delete it",
+                cause);
     }
 
     @Override

@@ -60,14 +60,17 @@ public final class BodyCodec {
     /// @return null if it is no frame of `length` bytes
     static byte[] decompress(byte[] stored, int at, int length) {
         byte[] piece = new byte[at + length];
+        return decompress(stored, at, length, piece) ? piece : null;
+    }
+
+    /// The same into a given array.
+    static boolean decompress(byte[] stored, int at, int length, byte[] piece) {
         ZstdDecompressCtx context = Objects.requireNonNullElseGet(DECOMPRESSORS.poll(), ZstdDecompressCtx::new);
         try {
-            return context.decompressByteArray(piece, at, length, stored, at, stored.length - at) == length
-                    ? piece
-                    : null;
+            return context.decompressByteArray(piece, at, length, stored, at, stored.length - at) == length;
         } catch (ZstdException e) {
             StorageGroup.LOG.debug("invalid zstd frame", e);
-            return null;
+            return false;
         } finally {
             if (!DECOMPRESSORS.offer(context)) {
                 context.close();

@@ -213,6 +213,13 @@ public final class Segments implements Closeable {
         return write(open(), header, record, SegmentRecord.HEADER_BYTES);
     }
 
+    /// The same for a frame that is shorter than its piece.
+    public Rows.Place appendFrame(long bodyId, long offset, BodyFrame frame) throws IOException {
+        byte[] stored = frame.bytes();
+        var header = new SegmentRecord(bodyId, offset, frame.length(), stored.length, Hashes.crc32c(stored), false);
+        return write(open(), header, stored, 0);
+    }
+
     /// Appends a header and its stored bytes, which start at `at`.
     static Rows.Place write(Writing to, SegmentRecord header, byte[] stored, int at) throws IOException {
         byte[] encoded = header.encode();

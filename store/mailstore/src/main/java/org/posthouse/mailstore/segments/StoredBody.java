@@ -1,10 +1,13 @@
 package org.posthouse.mailstore.segments;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -177,6 +180,32 @@ public final class StoredBody implements MailStore.Body {
     public byte[] record(int piece) throws IOException {
         Piece wanted = pieces.get(piece);
         return intact(wanted, segments.readPinned(wanted.place, bodyId, wanted.offset));
+    }
+
+    /// The bytes of all its [#record]s.
+    public long recordBytes() {
+        return pieces.stream().mapToLong(piece -> piece.place.space()).sum();
+    }
+
+    /// All its [#record]s, each read when it is reached.
+    public InputStream records() {
+        return new SequenceInputStream(new Enumeration<>() {
+            private int next;
+
+            @Override
+            public boolean hasMoreElements() {
+                return next < pieces.size();
+            }
+
+            @Override
+            public InputStream nextElement() {
+                try {
+                    return new ByteArrayInputStream(record(next++));
+                } catch (IOException e) {
+                    throw new StoreException(Kind.CORRUPT, "the message cannot be read on this replica", e);
+                }
+            }
+        });
     }
 
     private byte[] intact(Piece wanted, byte[] read) {

@@ -1,0 +1,245 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.posthouse.cluster.BackupStatus;
+import org.posthouse.cluster.BackupStatus.Field;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.RestoreProgress;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.mail.MailboxNames;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.FillStep;
+import org.posthouse.mailstore.FolderFill;
+import org.posthouse.mailstore.StoreSnapshot;
+import org.posthouse.mailstore.UserMail;
+
+/// Restores a new cluster's mail while its users are served (docs/design/restore.md).
+final class LiveRestore {
+    private static final int WORKERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 4, 8);
+    private static final int SHARED_BODIES_MAX = 100_000;
+
+    /// Users wait no longer than this for the inboxes' newest mail.
+    private static final Duration CLOSED_MAX = Duration.ofSeconds(15);
+
+    private static final Duration PROGRESS_EVERY = Duration.ofSeconds(10);
+
+    /// A folder that got no mail for so long before the backup has no newest mail.
+    private static final Duration ACTIVE_WITHIN = Duration.ofDays(30);
+
+    /// Each passes through all accounts.
+    private enum Round {
+        NEWEST_OF_INBOX,
+        NEWEST_OF_OTHERS,
+        INBOX,
+        OTHERS
+    }
+
+    private record Server(String group, UserMail store, Recent<Long, Boolean> storedBodies) {}
+
+    /// @param turn its position on its server
+    private record Pending(Server server, String user, int turn) {}
+
+    private final Restoring job;
+    private final BackupHost host;
+    private final Point point;
+    private final ResultDraft report;
+    private final List<Server> servers;
+    private final AtomicLong progressDue = new AtomicLong(System.nanoTime() + CLOSED_MAX.toNanos());
+    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+    private RestoreProgress total;
+
+    LiveRestore(Restoring job, Point point) {
+        this.job = job;
+        this.point = point;
+        host = job.host();
+        report = job.report();
+        servers = point.servers().keySet().stream()
+                .map(group -> new Server(
+                        group,
+                        host.mail(group, FolderFill.OWNER),
+                        new Recent<>(SHARED_BODIES_MAX / point.servers().size())))
+                .toList();
+    }
+
+    /// Removes what the stores keep of a restore.
+    static void clear(BackupHost host) throws IOException {
+        for (String group : host.newest().virtualServers().keySet()) {
+            UserMail store = host.mail(group, FolderFill.OWNER);
+            while (store.hasMemos("")) {
+                store.execute(new Action.Restore(new FillStep.End()));
+            }
+        }
+    }
+
+    /// `restore cluster --abandon`.
+    static String abandon(BackupHost host) throws IOException {
+        ClusterImage image = host.newest();
+        RestoreProgress progress =
+                RestoreProgress.of(image).orElseThrow(() -> new IOException("there is no restore to abandon"));
+        // First, since a restore that was resumed without the stores' records would pass for complete.
+        host.require(UpdateRegistry.of("", Field.RESTORING_CLUSTER.set("")));
+        clear(host);
+        host.require(UpdateRegistry.of("", Field.RESTORE_PENDING.set(""), Field.RESTORE_PROGRESS.set("")));
+        return "The restore was abandoned after " + progress.text()
+                + ". 'posthouse restore server' with --missing brings the rest.";
+    }
+
+    /// Notes that all folders are made. From here on, a repeat leaves them and the configuration alone.
+    void begin() throws IOException {
+        long[] left = new long[2];
+        forEachFolder((_, fill) -> {
+            left[0] += fill.messagesLeft;
+            left[1] += fill.bytesLeft;
+        });
+        host.require(UpdateRegistry.of(
+                "",
+                new RestoreProgress(0, left[0], 0, left[1], report.problems().size(), true).write()));
+    }
+
+    /// Fills the folders, and lets users in early on.
+    ///
+    /// @param resumed whether an earlier job has begun
+    void fill(boolean resumed) throws IOException {
+        total = RestoreProgress.of(host.newest()).orElseThrow();
+        if (resumed && total.problems() > 0) {
+            report.problem("the first attempt could not read all accounts and records; its node's log names them");
+        }
+        List<Pending> accounts = pending();
+        if (!BackupStatus.restorePending(host.image())) {
+            publish();
+        }
+        try (var workers = new RestoreWorkers(WORKERS, Thread.ofPlatform().daemon())) {
+            for (Round round : Round.values()) {
+                for (Pending account : accounts) {
+                    workers.start(() -> fill(account, round, workers));
+                }
+                workers.await();
+                if (round == Round.NEWEST_OF_INBOX) {
+                    publish();
+                }
+            }
+        }
+        if (resumed) {
+            forEachFolder((_, fill) -> {
+                if (fill.messagesLeft > 0) {
+                    report.problem(
+                            MailRestore.shown(fill.user, fill.name) + ": messages not restored: " + fill.messagesLeft);
+                }
+            });
+        }
+        for (Server server : servers) {
+            quarantineRecords(server.group);
+        }
+        clear(host);
+    }
+
+    /// The servers take turns. Also counts what is stored already.
+    private List<Pending> pending() throws IOException {
+        Map<String, Set<String>> users = new HashMap<>();
+        List<Pending> accounts = new ArrayList<>();
+        long[] stored = {total.messagesTotal(), total.bytesTotal()};
+        forEachFolder((server, fill) -> {
+            stored[0] -= fill.messagesLeft;
+            stored[1] -= fill.bytesLeft;
+            Set<String> known = users.computeIfAbsent(server.group, _ -> new HashSet<>());
+            if (known.add(fill.user)) {
+                accounts.add(new Pending(server, fill.user, known.size()));
+            }
+        });
+        report.count(stored[0], stored[1]);
+        accounts.sort(Comparator.comparingInt(Pending::turn));
+        return accounts;
+    }
+
+    private void forEachFolder(BiConsumer<Server, FolderFill> each) throws IOException {
+        for (Server server : servers) {
+            server.store.memos(FolderFill.PREFIX, (_, text) -> each.accept(server, FolderFill.decode(text)));
+        }
+    }
+
+    private void fill(Pending account, Round round, RestoreWorkers workers) throws IOException {
+        Server server = account.server;
+        Map<String, String> states = server.store.memos(FolderFill.prefix(account.user));
+        try (PackReader reader = job.reader().fork()) {
+            Point.Account saved =
+                    reader.read(point.servers().get(server.group).accounts().get(account.user), Point.Account.class);
+            var folders = new AccountFill(
+                    user -> host.mail(server.group, user),
+                    server.store,
+                    reader,
+                    server.storedBodies,
+                    account.user,
+                    saved,
+                    () -> goOn(workers),
+                    report);
+            for (StoreSnapshot.Folder folder : saved.mailbox().folders()) {
+                String state = states.get(AccountOutline.key(account.user, folder));
+                boolean inbox = folder.name().equals(MailboxNames.INBOX) && account.user.contains("@");
+                if (state == null || inbox != (round == Round.NEWEST_OF_INBOX || round == Round.INBOX)) {
+                    continue;
+                }
+                FolderFill fill = FolderFill.decode(state);
+                switch (round) {
+                    case NEWEST_OF_INBOX -> folders.newest(folder, fill, 0);
+                    case NEWEST_OF_OTHERS ->
+                        folders.newest(folder, fill, point.summary().seconds() - ACTIVE_WITHIN.toSeconds());
+                    case INBOX, OTHERS -> folders.rest(folder, fill);
+                }
+            }
+        } catch (DamagedException e) {
+            if (unreadable.add(server.group + "/" + account.user)) {
+                report.problem("the mail of " + account.user + " is not restored: " + e.getMessage());
+            }
+        }
+    }
+
+    private void goOn(RestoreWorkers workers) throws IOException {
+        workers.check();
+        long due = progressDue.get();
+        long now = System.nanoTime();
+        if (now - due >= 0 && progressDue.compareAndSet(due, now + PROGRESS_EVERY.toNanos())) {
+            publish();
+        }
+    }
+
+    /// Stores the progress for `status`, and lets users in if they still wait.
+    private synchronized void publish() throws IOException {
+        ClusterImage image = host.newest();
+        if (!Field.RESTORER.text(image).startsWith(host.node() + " ")) {
+            throw new IOException(host.node() + " was declared down and lost the job's lock");
+        }
+        host.require(UpdateRegistry.of(
+                BackupStatus.restorePending(image) ? "users are served while their older mail is restored" : "",
+                Field.RESTORE_PENDING.set(""),
+                progress().write()));
+        report.showAs(() -> "users are served; restored " + progress().text());
+        progressDue.set(System.nanoTime() + PROGRESS_EVERY.toNanos());
+    }
+
+    private RestoreProgress progress() {
+        return total.at(report.messages(), report.bytes());
+    }
+
+    /// They name messages by UID, so they come after those.
+    private void quarantineRecords(String group) throws IOException {
+        Point.Server saved = point.servers().get(group);
+        Point.Ref account = saved.accounts().get(ServerRestore.QUARANTINE);
+        if (saved.memos().stream().anyMatch(memos -> memos.page().table().equals(ServerRestore.QUARANTINE))
+                && (account == null
+                        || job.reader().tryRead(account, Point.Account.class).isPresent())) {
+            job.serverRestore(saved, group, point).records(ServerRestore.QUARANTINE::equals);
+            job.live().release(group);
+        }
+    }
+}

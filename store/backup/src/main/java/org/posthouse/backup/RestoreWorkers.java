@@ -1,0 +1,69 @@
+package org.posthouse.backup;
+
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.commons.io.function.IORunnable;
+/// Runs a bounded number of tasks at a time. The first failure is thrown by the next call. For one calling thread.
+
+final class RestoreWorkers implements AutoCloseable {
+    /// For small commits, which share their fsyncs.
+    static final int COMMITS = 16;
+
+    private final int count;
+    private final Semaphore free;
+    private final ThreadFactory threads;
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+
+    RestoreWorkers(int count, Thread.Builder threads) {
+        this.count = count;
+        this.free = new Semaphore(count);
+        this.threads = threads.name("restore").factory();
+    }
+
+    /// Waits for a free worker.
+    void start(IORunnable task) throws IOException {
+        free.acquireUninterruptibly();
+        boolean started = false;
+        try {
+            check();
+            threads.newThread(() -> run(task)).start();
+            started = true;
+        } finally {
+            if (!started) {
+                free.release();
+            }
+        }
+    }
+
+    private void run(IORunnable task) {
+        try {
+            task.run();
+        } catch (IOException | RuntimeException | Error e) {
+            failure.compareAndSet(null, e);
+        } finally {
+            free.release();
+        }
+    }
+
+    /// Waits for all tasks so far.
+    void await() throws IOException {
+        close();
+        check();
+    }
+
+    /// Throws if a task has failed; for any thread.
+    void check() throws IOException {
+        Throwable first = failure.get();
+        if (first != null) {
+            throw first instanceof IOException e ? e : new IOException(ResultDraft.reason(first), first);
+        }
+    }
+
+    @Override
+    public void close() {
+        free.acquireUninterruptibly(count);
+        free.release(count);
+    }
+}
