@@ -17,7 +17,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 /// @param backupFailure why the latest backup failed; `""` if it did not
 /// @param lockFailure why the latest backup could not extend its S3 object locks; `""` if it could
 /// @param restoring see [#restoreUnfinished]
-/// @param restoreProgress of that restore, once users are served
+/// @param restoreProgress of that restore, once users are served; else null
 public record BackupStatus(
         String target,
         long since,
@@ -29,7 +29,7 @@ public record BackupStatus(
         String drillFailure,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String lockFailure,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restoring,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<RestoreProgress> restoreProgress) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) RestoreProgress restoreProgress) {
     /// In the registry.
     public static final String TABLE = "backup";
 
@@ -120,7 +120,7 @@ public record BackupStatus(
                 Field.DRILL_FAILURE.text(image),
                 Field.LOCK_FAILURE.text(image),
                 restoreUnfinished(image),
-                RestoreProgress.of(image).filter(_ -> !restorePending(image)));
+                RestoreProgress.of(image).filter(_ -> !restorePending(image)).orElse(null));
     }
 
     /// Whether a new cluster lacks some of what it is restored from. It may serve its users already.
@@ -150,8 +150,7 @@ public record BackupStatus(
     /// None unless backups are set up or a restore is pending.
     public List<Problem> problems(long now) {
         List<Problem> found = new ArrayList<>();
-        if (restoreProgress.isPresent()) {
-            RestoreProgress progress = restoreProgress.get();
+        if (restoreProgress instanceof RestoreProgress progress) {
             found.add(new Problem(
                     progress.running() ? "restore" : "restore-interrupted",
                     (progress.running() ? "Mail is being restored: " : "The restore was interrupted after ")

@@ -10,19 +10,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -163,7 +158,7 @@ class ReleasedTest {
     @Test
     void theSecondReleaseOpensInPlaceAndContinuesItsBackup() throws Exception {
         ClusterFolder folder = unpack(SECOND);
-        Map<Object, Long> before = segmentSizes(folder);
+        Map<Object, Long> before = SegmentFiles.sizes(folder);
         FormatHold.write(folder.process("n1"), 13);
         ClusterControl control = start(folder);
         assertMail(SECOND);
@@ -186,7 +181,7 @@ class ReleasedTest {
         Typed.on(POSTHOUSE, folder.dir(), "backup check").done();
         assertApi(folder);
 
-        Map<Object, Long> after = segmentSizes(folder);
+        Map<Object, Long> after = SegmentFiles.sizes(folder);
         assertThat(after.keySet()).containsAll(before.keySet());
         assertThat(after.values().stream().reduce(0L, Long::sum))
                 .isLessThan(before.values().stream().reduce(0L, Long::sum) * 11 / 10);
@@ -225,7 +220,7 @@ class ReleasedTest {
     void compressedBodiesOpenAndAnInterruptedBackupResumes() throws Exception {
         String commit = "66c21729";
         ClusterFolder folder = unpack(commit);
-        assertThat(segmentSizes(folder).values().stream().reduce(0L, Long::sum))
+        assertThat(SegmentFiles.sizes(folder).values().stream().reduce(0L, Long::sum))
                 .as("segments of over 8 MB of mail")
                 .isBetween(1L, 1L << 20);
         var _ = start(folder);
@@ -366,6 +361,19 @@ class ReleasedTest {
         ReleasedCalendars.assertShared(https, Files.readString(top.resolve("link")));
     }
 
+    @Test
+    void aBackupOfFormat2BringsBackWhatItsClusterHas() throws Exception {
+        String commit = "ff9179b7";
+        ClusterFolder folder = unpack(commit);
+        var _ = start(folder);
+        assertMail(commit);
+        assertJmap(commit);
+        assertThat(top.resolve("backup/posthouse-backup.json")).content().contains("\"format\":2");
+        Typed.on(POSTHOUSE, folder.dir(), "restore server vs1 --in-place --from " + backupAndKey())
+                .done();
+        assertMail(commit, "/messages");
+    }
+
     /// @param table in each row a command, and part of what it prints
     private static void assertShown(ClusterFolder folder, String table) {
         table.lines()
@@ -382,26 +390,6 @@ class ReleasedTest {
 
     private String backupAndKey() {
         return top.resolve("backup") + " --key-file " + top.resolve("backup.key");
-    }
-
-    /// By inode, so that hard links count once.
-    private static Map<Object, Long> segmentSizes(ClusterFolder folder) throws IOException {
-        Map<Object, Long> sizes = new HashMap<>();
-        Files.walkFileTree(folder.dir(), new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (file.toString().endsWith(".seg")) {
-                    sizes.put(attributes.fileKey(), attributes.size());
-                }
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
-            }
-        });
-        return sizes;
     }
 
     /// The fields of `openapi.json` are the routes, with their methods, arguments and status codes.

@@ -102,7 +102,7 @@ class LiveRestoreTest extends WithBackup {
 
     private void restoreUntilServed() throws IOException {
         backUp();
-        restoreUntil(() -> fresh.status().restoreProgress().isPresent());
+        restoreUntil(() -> fresh.status().restoreProgress() != null);
     }
 
     private MailboxStatus inbox() {
@@ -254,7 +254,7 @@ class LiveRestoreTest extends WithBackup {
         node.append(BOB, "Archive", "of a removed user");
         backUp();
         fresh.beforeEachRequest = () -> {
-            if (fresh.status().restoreProgress().isPresent()) {
+            if (fresh.status().restoreProgress() != null) {
                 fresh.execute(new Action.DropUser(BOB));
                 expire();
             }
@@ -269,7 +269,7 @@ class LiveRestoreTest extends WithBackup {
         backUp();
         node.append(BOB, "INBOX", "lost");
         Files.delete(pack(backUp(), "messages-1"));
-        restoreUntil(() -> fresh.status().restoreProgress().isPresent());
+        restoreUntil(() -> fresh.status().restoreProgress() != null);
         assertThat(restore().problems()).containsExactly(BOB + ", INBOX: messages not restored: 1");
         assertThat(fresh.seen(ANN)).isEqualTo(node.seen(ANN));
     }

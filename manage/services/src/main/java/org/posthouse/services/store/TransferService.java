@@ -14,6 +14,8 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.TransferRequests;
 import org.posthouse.mailstore.UserMail;
@@ -45,13 +47,24 @@ public record TransferService(NodeAgent agent) implements LinkService {
     /// A user's mail, from any node.
     public static UserMail of(NodeAgent agent, User user) {
         String server = user.virtualServer();
-        UserMail.Owner owner = (request, _) -> {
-            if (agent.ownedStore(server).isPresent()) {
-                return new TransferService(agent).answer(server, request);
+        UserMail.Owner owner = new UserMail.Owner() {
+            @Override
+            public byte[] call(byte[] request, boolean again) throws IOException {
+                if (agent.ownedStore(server).isPresent()) {
+                    return new TransferService(agent).answer(server, request);
+                }
+                ClusterImage image = agent.image();
+                Link link = agent.links().link("node:" + node(image, server)).orElseThrow(() -> noOwner(server));
+                return link.call(head(image, server), request, ANSWER_WITHIN);
             }
-            ClusterImage image = agent.image();
-            Link link = agent.links().link("node:" + node(image, server)).orElseThrow(() -> noOwner(server));
-            return link.call(head(image, server), request, ANSWER_WITHIN);
+
+            @Override
+            public byte[] execute(CommandId id, Action<?> action, boolean again) throws IOException {
+                var here = agent.ownedStore(server);
+                return action instanceof Action.Restore && here.isPresent() // This spares copies of its bytes.
+                        ? new UserMail.Local(here.get(), () -> true).execute(id, action, again)
+                        : UserMail.Owner.super.execute(id, action, again);
+            }
         };
         return new UserMail(owner, user.address(), user.storedAs(), OWNER_WITHIN);
     }

@@ -3,11 +3,9 @@ package org.posthouse.mailstore.segments;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -189,23 +187,27 @@ public final class StoredBody implements MailStore.Body {
 
     /// All its [#record]s, each read when it is reached.
     public InputStream records() {
-        return new SequenceInputStream(new Enumeration<>() {
+        return new InputStream() {
+            private InputStream rest = InputStream.nullInputStream();
             private int next;
 
-            @Override
-            public boolean hasMoreElements() {
-                return next < pieces.size();
+            private InputStream rest() throws IOException {
+                if (rest.available() == 0 && next < pieces.size()) {
+                    rest = new ByteArrayInputStream(record(next++));
+                }
+                return rest;
             }
 
             @Override
-            public InputStream nextElement() {
-                try {
-                    return new ByteArrayInputStream(record(next++));
-                } catch (IOException e) {
-                    throw new StoreException(Kind.CORRUPT, "the message cannot be read on this replica", e);
-                }
+            public int read() throws IOException {
+                return rest().read();
             }
-        });
+
+            @Override
+            public int read(byte[] into, int at, int wanted) throws IOException {
+                return wanted == 0 ? 0 : rest().read(into, at, wanted);
+            }
+        };
     }
 
     private byte[] intact(Piece wanted, byte[] read) {
