@@ -150,7 +150,8 @@ public record BackupStatus(
     /// None unless backups are set up or a restore is pending.
     public List<Problem> problems(long now) {
         List<Problem> found = new ArrayList<>();
-        if (restoreProgress instanceof RestoreProgress progress) {
+        if (restoreProgress != null) {
+            RestoreProgress progress = restoreProgress;
             found.add(new Problem(
                     progress.running() ? "restore" : "restore-interrupted",
                     (progress.running() ? "Mail is being restored: " : "The restore was interrupted after ")
