@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.posthouse.testkit.MarkedMessage;
@@ -183,7 +184,12 @@ final class RestoreCampaign extends Campaign {
             Future<String> setup =
                     operator.submit(() -> machine.setUp(List.of("setup", "--restore", backup, "--key-file", key)));
             try {
-                Wait.until("a user is served", user::served);
+                while (!user.served()) {
+                    if (setup.isDone() || System.nanoTime() - begun > COMMAND_LIMIT.toNanos()) {
+                        throw new IOException("no user was served during the restore: " + setup);
+                    }
+                    LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+                }
                 report().say("users are served %.1f s after the start of setup", (System.nanoTime() - begun) / 1e9);
                 user.work();
                 Wait.until(
