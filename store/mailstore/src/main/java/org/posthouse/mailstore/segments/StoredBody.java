@@ -1,5 +1,6 @@
 package org.posthouse.mailstore.segments;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -177,6 +178,36 @@ public final class StoredBody implements MailStore.Body {
     public byte[] record(int piece) throws IOException {
         Piece wanted = pieces.get(piece);
         return intact(wanted, segments.readPinned(wanted.place, bodyId, wanted.offset));
+    }
+
+    /// The bytes of all its [#record]s.
+    public long recordBytes() {
+        return pieces.stream().mapToLong(piece -> piece.place.space()).sum();
+    }
+
+    /// All its [#record]s, each read when it is reached.
+    public InputStream records() {
+        return new InputStream() {
+            private InputStream rest = InputStream.nullInputStream();
+            private int next;
+
+            private InputStream rest() throws IOException {
+                if (rest.available() == 0 && next < pieces.size()) {
+                    rest = new ByteArrayInputStream(record(next++));
+                }
+                return rest;
+            }
+
+            @Override
+            public int read() throws IOException {
+                return rest().read();
+            }
+
+            @Override
+            public int read(byte[] into, int at, int wanted) throws IOException {
+                return wanted == 0 ? 0 : rest().read(into, at, wanted);
+            }
+        };
     }
 
     private byte[] intact(Piece wanted, byte[] read) {
