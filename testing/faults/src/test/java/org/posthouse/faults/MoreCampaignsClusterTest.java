@@ -44,7 +44,7 @@ class MoreCampaignsClusterTest {
             "leaving --small --rounds 3 --ways KILL,MOVE,DRAIN",
             "machines --minutes 0 --seconds 4 --certificate-seconds 90",
             "logins --users 100",
-            "soak --minutes 0");
+            "soak --minutes 0 --memory-every 1");
 
     static List<String> campaigns() {
         if (!CHOICE.matches("\\d+")) {

@@ -41,6 +41,7 @@ public final class MachineCluster extends RunningCluster {
     private final MachineSize size;
     private final Map<String, LoopDisk> disks = new TreeMap<>();
     private final Map<String, ProcessHandle> running = new ConcurrentSkipListMap<>();
+    private final Map<String, String> javaOptions = new TreeMap<>();
     private final List<Host> hosts = new ArrayList<>();
     private final List<Door> doors = new ArrayList<>();
     private String operator = "n1";
@@ -364,7 +365,8 @@ public final class MachineCluster extends RunningCluster {
         String validity = Optional.ofNullable(System.getProperty(CERTIFICATE_SECONDS))
                 .map(seconds -> " -D" + CERTIFICATE_SECONDS + "=" + seconds)
                 .orElse("");
-        builder.environment().put("POSTHOUSE_JAVA_OPTS", size.javaOptions() + validity + MachineSize.EXTRA);
+        String options = javaOptions.getOrDefault(name, size.javaOptions());
+        builder.environment().put("POSTHOUSE_JAVA_OPTS", options + validity + MachineSize.EXTRA);
         // RocksDB unpacks its library under a fixed name, so nodes that start together need a folder each.
         Path libraries = Files.createDirectories(folder.resolve(name + ".lib"));
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
@@ -373,6 +375,11 @@ public final class MachineCluster extends RunningCluster {
     }
 
     // ---- what is done to machines
+
+    /// From its next start a machine has these in place of those of the [MachineSize].
+    public void useJavaOptions(String machine, String options) {
+        javaOptions.put(machine, options);
+    }
 
     /// Starts a node that does not run.
     public void startNode(String node) throws IOException {

@@ -56,6 +56,13 @@ public final class Soak extends Campaign {
             description = "Of ${COMPLETION-CANDIDATES}. Default: all that this machine allows.")
     private List<Kind> chosen = List.of();
 
+    @Option(
+            names = "--memory-every",
+            paramLabel = "MINUTES",
+            description = "Runs f2, which is never killed, with the heap and compilers of an installation, and prints"
+                    + " its resident size, live heap, native memory and threads so often.")
+    private Optional<Integer> memoryEvery = Optional.empty();
+
     private final List<Kind> kinds = new ArrayList<>();
     private final Set<Own> own = EnumSet.noneOf(Own.class);
 
@@ -102,6 +109,7 @@ public final class Soak extends Campaign {
         var _ = cluster.command("settings", "set", "name-servers", "none");
         // Or the disks would keep all that was ever expunged.
         var _ = cluster.command("settings", "set", "undelete-days", "0");
+        memoryEvery.ifPresent(_ -> cluster.useJavaOptions(MemoryWatch.FRONT_END, MemorySample.JAVA_OPTIONS));
         for (String frontEnd : FaultInjector.FRONT_ENDS) {
             cluster.addFrontEnd(frontEnd);
         }
@@ -142,9 +150,13 @@ public final class Soak extends Campaign {
         FaultSchedule schedule = new FaultSchedule(kinds, seed());
         ClusterStatus status = awaitRecovery(cluster, injector, clients);
         Map<String, Usage> atStart = usage(cluster);
+        Optional<MemoryWatch> memory = memoryEvery.map(every -> new MemoryWatch(cluster, report(), every));
         long begun = System.nanoTime();
         long told = begun;
         for (int round = 1; stop.getCount() > 0 && (!schedule.allTried() || minutesSince(begun) < minutes); round++) {
+            if (memory.isPresent()) {
+                memory.get().sampleIfDue(minutesSince(begun));
+            }
             Map<String, Fault> faults = new LinkedHashMap<>();
             for (Fault fault : schedule.next()) {
                 faults.put(FaultInjector.machine(fault.target(), status), fault);
@@ -164,6 +176,9 @@ public final class Soak extends Campaign {
             report().say("interrupted after %d of %d min", minutesSince(begun), minutes);
         }
         tellUsage(atStart, usage(cluster));
+        if (memory.isPresent()) {
+            memory.get().finish(minutesSince(begun));
+        }
     }
 
     private static long minutesSince(long nanos) {
