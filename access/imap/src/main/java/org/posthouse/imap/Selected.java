@@ -42,6 +42,7 @@ public final class Selected {
     private final long firstRecent;
     private final Enabled enabled;
     private int[] uids; // unsigned, ascending
+    private boolean uidsShared; // with other sessions, until this one changes them
     private int size;
     private long uidNextTold;
     private long expungesTold;
@@ -72,8 +73,8 @@ public final class Selected {
         this.firstRecent = firstRecent;
         this.enabled = enabled;
         this.size = view.size();
-        this.uids = new int[size];
-        view.uids(uids);
+        this.uids = view.sharedUids();
+        this.uidsShared = true;
         this.uidNextTold = view.uidNext();
         this.expungesTold = view.highestModSeq();
         this.flagsTold = view.highestModSeq();
@@ -481,6 +482,7 @@ public final class Selected {
         if (vanished.length == 0) {
             return;
         }
+        ownUids();
         int next = 0;
         int kept = 0;
         for (int i = 0; i < size; i++) {
@@ -519,6 +521,7 @@ public final class Selected {
         }
         if (size + newcomers.size() > uids.length) {
             uids = Arrays.copyOf(uids, size + newcomers.size() + size / 8);
+            uidsShared = false; // a shared array is always full
         }
         for (long uid : newcomers) {
             uids[size++] = (int) uid;
@@ -531,7 +534,15 @@ public final class Selected {
         }
     }
 
+    private void ownUids() {
+        if (uidsShared) {
+            uids = uids.clone();
+            uidsShared = false;
+        }
+    }
+
     private void remove(int sequence) {
+        ownUids();
         System.arraycopy(uids, sequence, uids, sequence - 1, size - sequence);
         size--;
     }

@@ -37,7 +37,8 @@ public final class Article implements AutoCloseable {
     private final String messageId;
     private final List<String> newsgroups;
     private final Headers own;
-    private final Headers head;
+    private final byte[] head; // as it is shown
+    private Headers headFields; // null until one is asked for
 
     /// Hears how far the body is written.
     public interface Progress {
@@ -150,7 +151,7 @@ public final class Article implements AutoCloseable {
     }
 
     /// A stored Xref has another server's numbers, and a seal is for this server alone.
-    private static Headers shown(Headers own, Map<String, String> replacements, String xref) {
+    private static byte[] shown(Headers own, Map<String, String> replacements, String xref) {
         StringBuilder text = new StringBuilder(own.block().length + 200);
         replacements.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
         for (int field = 0; field < own.size(); field++) {
@@ -172,7 +173,7 @@ public final class Article implements AutoCloseable {
                 text.setCharAt(at, ' ');
             }
         }
-        return Headers.of(Octets.bytes(text.toString()));
+        return Octets.bytes(text.toString());
     }
 
     /// Whether the first line is the `From ` of an mbox file.
@@ -196,7 +197,10 @@ public final class Article implements AutoCloseable {
 
     /// The value of the first field of this name as it is shown, unfolded; null if there is none.
     String header(String name) {
-        return head.first(name);
+        if (headFields == null) {
+ headFields = Headers.of(head);
+}
+        return headFields.first(name);
     }
 
     Headers storedHeader() {
@@ -206,14 +210,14 @@ public final class Article implements AutoCloseable {
     /// Reads all of it.
     Size size() throws IOException {
         DotWriter header = new DotWriter(OutputStream.nullOutputStream(), (byte) '\n');
-        header.write(head.block(), 0, head.block().length);
+        header.write(head, 0, head.length);
         DotWriter body = body(OutputStream.nullOutputStream(), 0, _ -> {});
         return new Size(header.bytes() + 2 + body.bytes(), body.lines());
     }
 
     /// The header as lines of a multi-line block, without the empty line.
     public void writeHead(OutputStream out) throws IOException {
-        new DotWriter(out, (byte) '\n').write(head.block(), 0, head.block().length);
+        new DotWriter(out, (byte) '\n').write(head, 0, head.length);
     }
 
     /// The same for the body.

@@ -22,6 +22,11 @@ final class DotWriter {
         int copied = from;
         byte before = last;
         for (int at = from; at < to; at++) {
+            if (before != '\r' && before != '\n') { // within a line, only what ends it and NUL matter
+                while (at < to - 1 && (text[at] & 0xff) > '\r') {
+                    at++;
+                }
+            }
             byte octet = text[at];
             if (before == '\r' && octet != '\n') {
                 copied = insert(text, copied, at, '\n');

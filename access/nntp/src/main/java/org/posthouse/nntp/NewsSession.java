@@ -1,5 +1,6 @@
 package org.posthouse.nntp;
 
+import org.posthouse.folders.PublicFolders;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class NewsSession extends LineSession {
     private final NewsServer server;
     private final NewsReplies out = new NewsReplies(this::send);
     private final Selection selection = new Selection();
+    private PublicFolders folders; // null before the log-in
     private String mechanisms = "";
     private Epoch readSince; // null unless the command under way reads
     private boolean blockFollows;
@@ -78,7 +80,13 @@ public final class NewsSession extends LineSession {
 
     @Override
     protected MailStore seenBy(String reader, MailStore common) {
-        return server.others().map(others -> others.home().view(common, reader)).orElse(common);
+        MailStore seen = server.others().map(others -> others.home().view(common, reader)).orElse(common);
+        folders = new PublicFolders(seen);
+        return seen;
+    }
+
+    PublicFolders folders() {
+        return folders;
     }
 
     /// Different for each command of any session, and the same when another owner carries one out again.

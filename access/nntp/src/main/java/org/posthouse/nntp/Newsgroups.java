@@ -20,7 +20,7 @@ public final class Newsgroups {
 
     public Newsgroups(NewsSession session) {
         this.session = session;
-        this.folders = new PublicFolders(session.store());
+        this.folders = session.folders();
     }
 
     /// @throws NewsRefusal if there is none

@@ -158,6 +158,10 @@ public final class Headers {
         while (end > at && Octets.space(bytes[end - 1])) {
             end--;
         }
+        String raw = Octets.of(bytes, at, end);
+        if (raw.indexOf('\n') < 0 && raw.indexOf('\r') < 0) {
+            return raw;
+        }
         StringBuilder value = new StringBuilder(end - at);
         for (; at < end; at++) {
             if (bytes[at] != '\r' && bytes[at] != '\n') {

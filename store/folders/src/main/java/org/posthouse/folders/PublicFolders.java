@@ -13,7 +13,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.PublicMetadata;
 import org.posthouse.mailstore.PublicMetadata.Entries;
 
-/// The public folders of a virtual server, and who may do what with them. It keeps nothing itself, and looks single
+/// The public folders of a virtual server, and who may do what with them. It keeps no answers, and looks single
 /// folders up in the store's memory. Its answers are reads of the store: they count after [MailStore#confirm].
 public final class PublicFolders {
     /// In an access control list, before the address of a list: its members.
@@ -26,6 +26,10 @@ public final class PublicFolders {
     private static final Rights NOT_AMONG_HELD = new Rights(Rights.POST | Rights.CREATE | Rights.ADMINISTER);
 
     private final MailStore store;
+    private volatile Parsed last = new Parsed(Map.of(), FolderSettings.NONE, 0);
+
+    /// A session asks for the same folder at each command.
+    private record Parsed(Map<String, String> values, FolderSettings settings, long newsgroupSince) {}
 
     /// A limit on a folder and all below it, in bytes.
     ///
@@ -95,9 +99,14 @@ public final class PublicFolders {
                 .map(mailbox -> folder(mailbox, entries));
     }
 
-    private static PublicFolder folder(Mailbox mailbox, Entries entries) {
+    private PublicFolder folder(Mailbox mailbox, Entries entries) {
+        Parsed parsed = last;
+        if (!parsed.values.equals(entries.values())) {
         long since = Long.parseLong(entries.values().getOrDefault(FolderSettings.NEWSGROUP_SINCE, "0"));
-        return new PublicFolder(mailbox, FolderSettings.of(entries.values()), since);
+        parsed = new Parsed(entries.values(), FolderSettings.of(entries.values()), since);
+            last = parsed;
+        }
+        return new PublicFolder(mailbox, parsed.settings, parsed.newsgroupSince);
     }
 
     /// What stands before their names for a user, in IMAP and so in subscriptions: `Public/`, unless the user has a

@@ -60,6 +60,11 @@ final class ReaderView implements MailboxView {
     }
 
     @Override
+    public int[] sharedUids() {
+        return common.sharedUids();
+    }
+
+    @Override
     public int firstWithout(int systemFlag) {
         if (systemFlag != Flags.SEEN) {
             return common.firstWithout(systemFlag);

@@ -78,12 +78,13 @@ public class Metadata {
     /// Whether a keyword that is new to a mailbox can be set in it.
     public boolean takesKeywords(long mailboxId) {
         boolean former = source.group().level() < Meta.LEVEL_OF_KEYWORDS;
+        MailboxRow row = Reads.living(source.read(index -> index.cache().get(Keys.ofMailbox(Keys.MAILBOX, mailboxId))))
+                .orElseThrow(Reads::noSuchMailbox);
+        boolean room = row.keywords.size() < (former ? Limits.KEYWORDS_FORMERLY_MAX : Limits.KEYWORDS_MAX);
+        if (room || former) {
+            return room;
+        }
         return source.readView(view -> {
-            MailboxRow row = Reads.row(view, mailboxId).orElseThrow(Reads::noSuchMailbox);
-            boolean room = row.keywords.size() < (former ? Limits.KEYWORDS_FORMERLY_MAX : Limits.KEYWORDS_MAX);
-            if (room || former) {
-                return room;
-            }
             FlagWord[] used = {FlagWord.of((1 << FlagWords.SYSTEM_BITS) - 1)};
             byte[] prefix = Keys.ofMailbox(Keys.FLAGS, mailboxId);
             view.scan(prefix, prefix, (key, value) -> {

@@ -57,7 +57,7 @@ public class ObjectNumbers {
 
     /// The id for [MailStore#mailbox(long)]; 0, which none has, if the mailbox was never here.
     public long mailboxId(long number) {
-        return source.read(index -> id(index::get, origin(), Keys.MAILBOX_NUMBER, number));
+        return source.read(index -> id(index.cache()::get, origin(), Keys.MAILBOX_NUMBER, number));
     }
 
     /// The same for the body of a message.
@@ -100,7 +100,7 @@ public class ObjectNumbers {
     }
 
     private MoveMark mark(String user) {
-        return source.read(index -> MoveMark.read(index::get, MoveScope.ofUser(source.stored(user))));
+        return source.read(index -> MoveMark.read(index.cache()::get, MoveScope.ofUser(source.stored(user))));
     }
 
     private int origin() {

@@ -38,7 +38,7 @@ final class PublicReads {
     ReadMarks marks(long folder, String reader) {
         Lock using = group.use();
         try {
-            byte[] highest = group.index().get(Keys.marks(folder, reader));
+            byte[] highest = group.index().cache().get(Keys.marks(folder, reader));
             if (highest == null) {
                 return ReadMarks.NONE;
             }

@@ -162,12 +162,19 @@ public final class Reads {
     }
 
     public static Optional<MailboxRow> row(Index.View view, long id) {
-        byte[] value = view.get(Keys.ofMailbox(Keys.MAILBOX, id));
+        return living(view.get(Keys.ofMailbox(Keys.MAILBOX, id)));
+    }
+
+    static Optional<MailboxRow> living(byte[] value) {
         return Optional.ofNullable(value).map(MailboxRow::decode).filter(row -> !row.dead);
     }
 
     private MailboxRow row(long id) {
-        return served(group.index().get(Keys.ofMailbox(Keys.MAILBOX, id))).orElseThrow(Reads::noSuchMailbox);
+        return served(id).orElseThrow(Reads::noSuchMailbox);
+    }
+
+    private Optional<MailboxRow> served(long id) {
+        return served(group.index().cache().get(Keys.ofMailbox(Keys.MAILBOX, id)));
     }
 
     private static Optional<MailboxRow> served(Index.View view, long id) {
@@ -296,6 +303,28 @@ public final class Reads {
     }
 
     Optional<MessageRow> message(long id, long uid) {
+        return messageInView(id, uid).or(() -> messageInSnapshot(id, uid));
+    }
+
+    /// Takes the flags from the mailbox's cached view, if there is one and nothing has changed since.
+    private Optional<MessageRow> messageInView(long id, long uid) {
+        Lock using = group.use();
+        try {
+            ChunkedView view = group.views().get(id);
+            int at = view == null ? -1 : view.indexOf(uid);
+            byte[] value = at < 0 ? null : group.index().get(Keys.message(Keys.MESSAGE, id, uid));
+            if (value == null) {
+                return Optional.empty();
+            }
+            return served(id)
+                    .filter(mailbox -> mailbox.highestModSeq == view.highestModSeq())
+                    .map(_ -> Rows.Message.decode(value).shown(id, uid, view.modSeq(at), view.flags(at)));
+        } finally {
+            using.unlock();
+        }
+    }
+
+    private Optional<MessageRow> messageInSnapshot(long id, long uid) {
         Lock using = group.use();
         try (Index.View view = group.index().view()) {
             Optional<MailboxRow> mailbox = served(view, id);

@@ -30,14 +30,15 @@ final class ClusterNumbers extends ObjectNumbers {
         long own = super.mailboxId(number);
         boolean moving = false;
         try {
-            if (own != 0 && store.mailbox(own).isPresent()) {
+            if (own != 0) {
+                var _ = store.status(own); // the cheapest read that fails if it is not served here
                 return own;
             }
         } catch (StoreException e) {
-            if (!e.isMoving()) {
+            if (!e.isMoving() && e.kind() != StoreException.Kind.NO_SUCH_MAILBOX) {
                 throw e;
             }
-            moving = true;
+            moving = e.isMoving();
         }
         for (PeerServer server : stores.others(home)) {
             Optional<Mailbox> listed = server.catalog().numbered(number);

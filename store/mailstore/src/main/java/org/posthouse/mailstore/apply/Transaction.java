@@ -1,5 +1,6 @@
 package org.posthouse.mailstore.apply;
 
+import org.posthouse.mailstore.index.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ public final class Transaction implements AutoCloseable {
     private final HotRows hot;
     private final Map<HotRows.Key, Row> rows = new HashMap<>();
     private final List<byte[]> unread = new ArrayList<>(); // keys that went to the batch straight
+    private final List<byte[]> cached = new ArrayList<>(); // keys in the batch that readers may have cached
     private long digestChange;
 
     private static final class Row {
@@ -110,6 +112,9 @@ public final class Transaction implements AutoCloseable {
     }
 
     private void write(byte[] key, byte[] value) {
+        if (RowCache.keeps(key)) {
+            cached.add(key);
+        }
         try {
             if (value == null) {
                 batch.delete(key);
@@ -152,7 +157,7 @@ public final class Transaction implements AutoCloseable {
     /// Writes everything gathered, the meta row last.
     public void commit(Meta meta) {
         write(Keys.meta(), meta.encode());
-        index.write(batch);
+        index.cache().write(cached, () -> index.write(batch));
         rows.forEach((key, row) -> {
             if (row.changed) {
                 hot.written(key, row.now);

@@ -70,6 +70,7 @@ public final class Index implements AutoCloseable {
     private final WriteOptions atOnce = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
     private final WriteOptions patiently = new WriteOptions().setDisableWAL(true);
     private final RocksDB db;
+    private final RowCache cache = new RowCache(this::get);
     private final Set<View> scanViews = ConcurrentHashMap.newKeySet();
     private long unflushedBytes; // of the applying thread
 
@@ -151,6 +152,10 @@ public final class Index implements AutoCloseable {
                         Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hint))) {
             return new Options(whole, family);
         }
+    }
+
+    public RowCache cache() {
+        return cache;
     }
 
     public byte[] get(byte[] key) {

@@ -1,5 +1,6 @@
 package org.posthouse.mailstore.views;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class ChunkedView implements MailboxView {
     private final long highestModSeq;
     private final long uidNext;
     private final List<String> keywords;
+    private volatile WeakReference<int[]> sharedUids; // for as long as a session has them; null at first
 
     private ChunkedView(
             ViewChunk[] chunks, int[] starts, int size, long highestModSeq, long uidNext, List<String> keywords) {
@@ -123,6 +125,16 @@ public final class ChunkedView implements MailboxView {
         for (int chunk = 0; chunk < chunks.length; chunk++) {
             chunks[chunk].uids(lengthOf(chunk), into, starts[chunk]);
         }
+    }
+
+    @Override
+    public int[] sharedUids() {
+        int[] all = sharedUids == null ? null : sharedUids.get();
+        if (all == null) {
+            all = MailboxView.super.sharedUids();
+            sharedUids = new WeakReference<>(all);
+        }
+        return all;
     }
 
     @Override

@@ -43,6 +43,13 @@ public interface MailboxView {
         }
     }
 
+    /// The same in an array that others may have too, so that it must not be changed.
+    default int[] sharedUids() {
+        int[] all = new int[size()];
+        uids(all);
+        return all;
+    }
+
     /// Position of the first message that lacks a system flag ([Flags]), or -1.
     default int firstWithout(int systemFlag) {
         for (int i = 0; i < size(); i++) {
