@@ -27,6 +27,13 @@
         <groupId>gg.jte</groupId>
         <artifactId>jte-maven-plugin</artifactId>
         <version>${jte.version}</version>
+        <dependencies>
+          <!-- Without the Kotlin compiler, 60 MB: no template is in Kotlin. -->
+          <dependency>
+            <groupId>gg.jte</groupId><artifactId>jte-kotlin</artifactId><version>${jte.version}</version>
+            <exclusions><exclusion><groupId>org.jetbrains.kotlin</groupId><artifactId>*</artifactId></exclusion></exclusions>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <phase>generate-sources</phase>
