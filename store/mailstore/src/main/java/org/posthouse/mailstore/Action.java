@@ -258,7 +258,7 @@ public sealed interface Action<R> {
     record Restore(RestoreStep step) implements OfAccounts<Done> {}
 
     /// Some bytes of a [NewBody.Staged].
-    record Piece(long stagedId, long offset, NewBody.Inline bytes) {}
+    record Piece(long stagedId, long offset, NewBody.InEntry bytes) {}
 
     /// For APPENDUID.
     record Appended(long mailboxId, long uidValidity, UidSet uids) {}

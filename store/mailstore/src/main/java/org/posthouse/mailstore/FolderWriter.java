@@ -48,7 +48,8 @@ public final class FolderWriter implements AutoCloseable {
 
     /// The same with bytes from [#upload], where they come before the rest is known.
     public void add(long uid, String key, Action.NewMessage message) throws IOException {
-        add(new Action.ImportMessage(uid, key, message));
+        NewBody body = message.body() instanceof NewBody.Inline inline ? sent(inline) : message.body();
+        add(new Action.ImportMessage(uid, key, new Action.NewMessage(body, message.flags(), message.stamp())));
     }
 
     /// The same with all that can be said of a message.
@@ -75,7 +76,7 @@ public final class FolderWriter implements AutoCloseable {
                 throw new IOException("a message has " + Limits.BODY_BYTES_MAX + " bytes at most");
             }
             makeRoom(piece.length);
-            pieces.add(new Action.Piece(id, length, new NewBody.Inline(piece)));
+            pieces.add(new Action.Piece(id, length, sent(new NewBody.Inline(piece))));
             sum.update(piece);
             length += piece.length;
         }
@@ -100,6 +101,10 @@ public final class FolderWriter implements AutoCloseable {
     /// Messages left out so far because their keys were known.
     public long skipped() {
         return skipped.get();
+    }
+
+    private NewBody.InEntry sent(NewBody.Inline body) {
+        return mail.compresses() ? body.compressed() : body;
     }
 
     private void makeRoom(long more) throws IOException {

@@ -36,6 +36,7 @@ public final class UserMail {
     private final String user;
     private final String table;
     private final Duration patience;
+    private volatile boolean compresses;
 
     /// The last command of each session that has none under way.
     private final Queue<CommandId> idle = new ConcurrentLinkedQueue<>();
@@ -245,6 +246,16 @@ public final class UserMail {
     /// Changes memos in one commit; `""` removes one.
     public void remember(Map<String, String> memos) throws IOException {
         execute(new Action.Remember(table, new TreeMap<>(memos)));
+    }
+
+    /// Has writers compress bodies before the log, so that it takes fewer bytes and no replica compresses them again.
+    /// Only once all nodes can read a [NewBody.Compressed].
+    public void compressBodies() {
+        compresses = true;
+    }
+
+    boolean compresses() {
+        return compresses;
     }
 
     /// Begins to write into a folder.

@@ -1,5 +1,10 @@
 package org.posthouse.mailstore;
 
+import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.index.Keys;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.mailstore.StoreFixture.USER;
@@ -22,6 +27,53 @@ class UserMailTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void compressedBodiesTakeLessOfTheLogAndReadTheSame() throws IOException {
+        try (StoreFixture at = new StoreFixture(folder)) {
+            AtomicLong sent = new AtomicLong();
+            UserMail.Owner owner = (request, _) -> {
+                sent.addAndGet(request.length);
+                return TransferRequests.answer(at.store, request);
+            };
+            UserMail mail = new UserMail(owner, USER, USER, Duration.ofMinutes(1));
+            mail.compressBodies();
+            // The first two do not shrink, nor does the last piece of the third.
+            List<byte[]> bodies = Stream.of(0, 3, (256 << 10) + 1, 200_000, 2_500_000).map(byte[]::new).toList();
+            try (FolderWriter writer = mail.writer(ImportFolder.named("INBOX"))) {
+                for (byte[] body : bodies) {
+                    Arrays.fill(body, body.length / 3, body.length, (byte) 'x');
+                    writer.add(0, "", Flags.NONE, THEN, new ByteArrayInputStream(body));
+                }
+                writer.finish();
+            }
+            assertThat(sent).hasValueLessThan(10_000);
+            List<byte[]> read = new ArrayList<>();
+            mail.read(mail.messages(at.inbox().id(), 0), (message, body) -> {
+                read.add(body.readAllBytes());
+                byte[] row = at.store.source().read(index -> index.get(Keys.body(message.bodyId())));
+                assertThat(Rows.BodyRow.decode(row).crc32c()).isEqualTo(Hashes.crc32c(read.getLast()));
+            });
+            assertThat(read).containsExactlyElementsOf(bodies);
+        }
+    }
+
+    @Test
+    void aDamagedCompressedBodyIsRefused() throws IOException {
+        try (StoreFixture at = new StoreFixture(folder)) {
+            var whole = (NewBody.Compressed) new NewBody.Inline(new byte[1_000]).compressed();
+            byte[] flipped = whole.record().clone();
+            flipped[flipped.length - 1]++;
+            for (NewBody body : List.of(
+                    new NewBody.Compressed(flipped, 1_000, whole.crc32c()),
+                    new NewBody.Compressed(whole.record(), 999, whole.crc32c()))) {
+                FolderWriter writer = UserMail.local(at.store, USER).writer(ImportFolder.named("INBOX"));
+                writer.add(0, "", new Action.NewMessage(body, Flags.NONE, THEN));
+                assertThatThrownBy(writer::finish).hasMessageContaining("is damaged");
+            }
+            assertThat(at.store.status(at.inbox().id()).messages()).isZero();
+        }
+    }
 
     @Test
     void everyAnswerLostOnceAndEachMessageIsThereOnce() throws IOException {

@@ -77,6 +77,9 @@ final class ImportJob {
         this.epoch = store.enter();
         this.mail = new UserMail(
                 new UserMail.Local(store, this::wanted), user.address(), user.storedAs(), Duration.ofMinutes(2));
+        if (node.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL) {
+            mail.compressBodies();
+        }
         this.sync = new AccountSync(server, account.login(), mail, progress, this::pause);
     }
 

@@ -21,6 +21,7 @@ final class RemoteConnection implements Closeable {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(5);
     private static final Duration SILENCE_MAX = Duration.ofMinutes(3);
     private static final int LINE_BYTES_MAX = 1 << 20;
+    private static final int READ_BYTES = 128 << 10;
 
     private final Socket plain = new Socket();
     private final RemoteUrl url;
@@ -38,7 +39,7 @@ final class RemoteConnection implements Closeable {
         plain.connect(new InetSocketAddress(url.host(), url.port()), (int) CONNECT_WITHIN.toMillis());
         plain.setTcpNoDelay(true);
         silenceLimit(SILENCE_MAX);
-        in = new WireReader(plain.getInputStream());
+        in = new WireReader(plain.getInputStream(), READ_BYTES);
         out = plain.getOutputStream();
         if (url.implicitTls()) {
             startTls();

@@ -100,6 +100,9 @@ public final class ActionCodec {
     private static final int MOVE_MAIL = 36;
 
     private static final int IMPORT = 40;
+    /// With a [NewBody.Compressed], which earlier releases must not take for another body.
+    private static final int IMPORT_COMPRESSED = 45;
+
     private static final int RESTORE = 50;
     private static final int AS_READER = 60;
 
@@ -136,7 +139,7 @@ public final class ActionCodec {
             case Note note -> note(note, asked.octet(NOTE), rest);
             case Action.Remember remember ->
                 Memos.encode(remember, asked.octet(remember.expected().isEmpty() ? REMEMBER : REMEMBER_IF));
-            case Action.Import batch -> ImportActions.encode(batch, asked.octet(IMPORT), rest);
+            case Action.Import batch -> ImportActions.encode(batch, asked.octet(ImportActions.compressed(batch) ? IMPORT_COMPRESSED : IMPORT), rest);
             case Action.Restore restore -> RestoreActions.encode(restore, asked.octet(RESTORE), rest);
             case Heard heard -> heard(heard, asked.octet(HEARD));
             case Append append -> append(append, asked.octet(APPEND), rest);
@@ -392,7 +395,7 @@ public final class ActionCodec {
     }
 
     public static int inlineBytes(NewBody body) {
-        return body instanceof NewBody.Inline inline ? inline.bytes().length + 32 : 32;
+        return BodyForms.bytes(body) + 32;
     }
 
     public static void flags(ByteWriter out, Flags flags) {
@@ -402,16 +405,7 @@ public final class ActionCodec {
 
     static void message(NewBody body, Stamp stamp, ByteWriter asked, ByteWriter rest) {
         rest.signed(stamp.seconds()).signed(stamp.zoneMinutes());
-        switch (body) {
-            case NewBody.Inline inline -> {
-                asked.number(inline.length()).fixed32(Hashes.crc32c(inline.bytes()));
-                rest.flag(false).blob(inline.bytes());
-            }
-            case NewBody.Staged staged -> {
-                asked.number(staged.length()).fixed32(staged.crc32c());
-                rest.flag(true).fixed64(staged.stagedId());
-            }
-        }
+        BodyForms.encode(body, asked, rest);
     }
 
     public static Action<?> decode(byte[] asked, ByteReader rest) {
@@ -423,7 +417,7 @@ public final class ActionCodec {
         return switch (tag) {
             case DELIVER -> deliver(asked, Likeness.NONE, rest);
             case DELIVER_ONCE -> deliver(asked, likeness(rest), rest);
-            case IMPORT -> ImportActions.decode(asked, rest);
+            case IMPORT, IMPORT_COMPRESSED -> ImportActions.decode(asked, rest, tag == IMPORT_COMPRESSED);
             case RESTORE -> RestoreActions.decode(asked, rest);
             case AS_READER -> new Action.AsReader<>(asked.text(), decode(asked, rest));
             case HEARD -> heard(asked);
@@ -492,7 +486,7 @@ public final class ActionCodec {
             targets.add(new Target(asked.text(), asked.text(), flags(asked)));
         }
         Stamp stamp = new Stamp(rest.signed(), (int) rest.signed());
-        return new Deliver(id, targets, body(asked, rest), stamp, likeness);
+        return new Deliver(id, targets, BodyForms.decode(asked, rest), stamp, likeness);
     }
 
     private static Append append(ByteReader asked, ByteReader rest) {
@@ -509,7 +503,7 @@ public final class ActionCodec {
     static NewMessage message(ByteReader asked, ByteReader rest) {
         Flags flags = flags(asked);
         Stamp stamp = new Stamp(rest.signed(), (int) rest.signed());
-        return new NewMessage(body(asked, rest), flags, stamp);
+        return new NewMessage(BodyForms.decode(asked, rest), flags, stamp);
     }
 
     private static void store(StoreFlags store, ByteWriter asked) {
@@ -564,12 +558,6 @@ public final class ActionCodec {
             case 2 -> Change.REPLACE;
             default -> throw new IllegalArgumentException("unknown flag change type " + code);
         };
-    }
-
-    private static NewBody body(ByteReader asked, ByteReader rest) {
-        long length = asked.number();
-        int crc32c = asked.fixed32();
-        return rest.flag() ? new NewBody.Staged(rest.fixed64(), length, crc32c) : new NewBody.Inline(rest.blob());
     }
 
     public static Flags flags(ByteReader in) {

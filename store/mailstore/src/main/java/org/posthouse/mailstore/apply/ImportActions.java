@@ -62,6 +62,11 @@ final class ImportActions {
     }
 
     static void stage(Work work, Action.Piece piece) {
+        byte[] record = null;
+        if (piece.bytes() instanceof NewBody.Compressed compressed) {
+            compressed.verify();
+            record = compressed.record();
+        }
         MessageActions.stage(
                 work,
                 new Entry.Stage(
@@ -69,7 +74,7 @@ final class ImportActions {
                         work.meta.epoch(),
                         piece.stagedId(),
                         piece.offset(),
-                        piece.bytes().bytes()));
+                        piece.bytes().bytes()), record);
     }
 
     private static long add(Work work, MailboxRow mailbox, Action.ImportMessage each) {
@@ -141,11 +146,17 @@ final class ImportActions {
     }
 
     static int bodyBytes(Action.Import action) {
+        return bodies(action).mapToInt(ActionCodec::inlineBytes).sum();
+    }
+
+    static boolean compressed(Action.Import action) {
+        return bodies(action).anyMatch(NewBody.Compressed.class::isInstance);
+    }
+
+    private static Stream<NewBody> bodies(Action.Import action) {
         return Stream.concat(
                         action.pieces().stream().map(Action.Piece::bytes),
-                        action.messages().stream().map(each -> each.message().body()))
-                .mapToInt(ActionCodec::inlineBytes)
-                .sum();
+                        action.messages().stream().map(each -> each.message().body()));
     }
 
     static void encode(Action.Import action, ByteWriter asked, ByteWriter rest) {
@@ -153,10 +164,15 @@ final class ImportActions {
         asked.text(folder.name()).text(folder.specialUse()).flag(folder.subscribed());
         asked.number(folder.uidValidity()).number(folder.uidNext()).flag(folder.replace());
         asked.number(folder.history().modSeq()).number(folder.history().floor()).number(folder.id());
+        boolean compressed = compressed(action);
         asked.number(action.pieces().size());
         for (Action.Piece piece : action.pieces()) {
             asked.fixed64(piece.stagedId()).number(piece.offset());
-            rest.blob(piece.bytes().bytes());
+            if (compressed) {
+BodyForms.encode(piece.bytes(), asked, rest);
+} else {
+rest.blob(piece.bytes().bytes());
+}
         }
         asked.number(action.messages().size());
         for (Action.ImportMessage each : action.messages()) {
@@ -169,7 +185,7 @@ final class ImportActions {
         Memos.encode(new Action.Remember(action.user(), action.memos()), asked);
     }
 
-    static Action.Import decode(ByteReader asked, ByteReader rest) {
+    static Action.Import decode(ByteReader asked, ByteReader rest, boolean compressed) {
         var folder = new Action.ImportFolder(
                 asked.text(),
                 asked.text(),
@@ -181,7 +197,7 @@ final class ImportActions {
                 asked.number());
         List<Action.Piece> pieces = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {
-            pieces.add(new Action.Piece(asked.fixed64(), asked.number(), new NewBody.Inline(rest.blob())));
+            pieces.add(new Action.Piece(asked.fixed64(), asked.number(), compressed ? (NewBody.InEntry) BodyForms.decode(asked, rest) : new NewBody.Inline(rest.blob())));
         }
         List<Action.ImportMessage> messages = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {

@@ -53,6 +53,7 @@ final class MessageActions {
                     throw new StoreException(Kind.LIMIT, "a body of " + inline.length() + " bytes has to be staged");
                 }
             }
+            case NewBody.Compressed compressed -> compressed.verify();
             case NewBody.Staged staged -> {
                 byte[] value = work.rows.get(Keys.staged(staged.stagedId()));
                 if (value == null) {
@@ -74,6 +75,11 @@ final class MessageActions {
                 long id = work.meta.bodyNext++;
                 work.append(id, 0, inline.bytes(), crc32c);
                 yield new Arrived(id, inline.length(), crc32c);
+            }
+            case NewBody.Compressed compressed -> {
+                long id = work.meta.bodyNext++;
+                work.appendCompressed(id, 0, compressed.record());
+                yield new Arrived(id, compressed.length(), compressed.crc32c());
             }
             case NewBody.Staged staged -> {
                 byte[] key = Keys.staged(staged.stagedId());
@@ -138,7 +144,7 @@ final class MessageActions {
 
     static long contentHash(Work work, NewBody body) {
         return switch (body) {
-            case NewBody.Inline inline -> ContentHash.of(inline.bytes()).value();
+            case NewBody.InEntry inline -> ContentHash.of(inline.bytes()).value();
             case NewBody.Staged staged ->
                 Rows.StagedRow.decode(work.rows.get(Keys.staged(staged.stagedId())))
                         .content()

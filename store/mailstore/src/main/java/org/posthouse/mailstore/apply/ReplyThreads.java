@@ -42,7 +42,7 @@ final class ReplyThreads {
             return Optional.empty();
         }
         return switch (body) {
-            case NewBody.Inline inline -> ThreadIds.Reply.of(inline.bytes());
+            case NewBody.InEntry inline -> ThreadIds.Reply.of(inline.bytes());
             case NewBody.Staged staged ->
                 Optional.ofNullable(work.rows.get(Keys.staged(staged.stagedId())))
                         .flatMap(row -> Rows.StagedRow.decode(row).reply());

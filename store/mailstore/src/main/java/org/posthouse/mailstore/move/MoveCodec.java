@@ -95,7 +95,7 @@ public final class MoveCodec {
 
     private static void body(ByteWriter out, NewBody body) {
         switch (body) {
-            case NewBody.Inline inline -> out.flag(true).blob(inline.bytes());
+            case NewBody.InEntry inline -> out.flag(true).blob(inline.bytes());
             case NewBody.Staged staged -> out.flag(false).fixed64(staged.stagedId());
         }
     }

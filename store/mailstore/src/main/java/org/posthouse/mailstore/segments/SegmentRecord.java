@@ -1,5 +1,6 @@
 package org.posthouse.mailstore.segments;
 
+import java.util.Optional;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.posthouse.mailstore.index.Hashes;
@@ -53,6 +54,19 @@ public record SegmentRecord(long bodyId, long offset, int length, int storedLeng
                 && header.storedLength == record.length - HEADER_BYTES
                 && header.crc32c == Hashes.crc32c(record, HEADER_BYTES, header.storedLength);
         return intact ? header : null;
+    }
+
+    /// A whole record that belongs to no body yet; empty if the piece does not shrink.
+    public static Optional<byte[]> pack(byte[] piece) {
+        byte[] frame = new byte[BodyCodec.bound(piece.length)];
+        int stored = BodyCodec.compress(piece, frame);
+        if (stored >= piece.length) {
+            return Optional.empty();
+        }
+        var header = new SegmentRecord(0, 0, piece.length, stored, Hashes.crc32c(frame, 0, stored), false);
+        byte[] record = Arrays.copyOf(header.encode(), HEADER_BYTES + stored);
+        System.arraycopy(frame, 0, record, HEADER_BYTES, stored);
+        return Optional.of(record);
     }
 
     /// The uncompressed bytes of a whole record, or null if it is damaged.
