@@ -24,7 +24,7 @@ import org.posthouse.mailstore.index.MessageRow;
 /// A stored message as news shows it. What RFC 5536 section 3.1 demands of an article and a mail lacks is supplied,
 /// the same on every node and each time; the stored bytes stay as they are. Texts are octet strings. Close it.
 public final class Article implements AutoCloseable {
-    private static final int FIRST_BYTES = 4 << 10;
+    private static final int FIRST_BYTES = 16 << 10;
     private static final int BLOCK_BYTES = 32 << 10;
     private static final String XREF = "Xref";
     static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, d MMM uuuu HH:mm:ss xx", Locale.ENGLISH)
@@ -83,6 +83,11 @@ public final class Article implements AutoCloseable {
             body.close();
             throw e;
         }
+    }
+
+    /// Whether all of it is read when it is opened, so that it can still be written whole after [#close].
+    static boolean isReadAtOnce(MessageRow row) {
+        return row.size() <= FIRST_BYTES;
     }
 
     private static byte[] start(MailStore.Body body) {

@@ -60,6 +60,11 @@ final class NewsConnection extends LineConversation {
         }
     }
 
+    @Override
+    protected void idle() {
+        session.ahead().read();
+    }
+
     private void answerNext() throws IOException {
         try {
             command(session.readLine());

@@ -34,6 +34,7 @@ public final class NewsSession extends LineSession {
     private final NewsServer server;
     private final NewsReplies out = new NewsReplies(this::send);
     private final Selection selection = new Selection();
+    private final ArticleAhead ahead = new ArticleAhead();
     private PublicFolders folders; // null before the log-in
     private String mechanisms = "";
     private Epoch readSince; // null unless the command under way reads
@@ -56,6 +57,10 @@ public final class NewsSession extends LineSession {
     @Override
     protected RuntimeException syntaxError(String text) {
         return new NewsRefusal.Syntax(text);
+    }
+
+    public ArticleAhead ahead() {
+        return ahead;
     }
 
     public Selection selection() {

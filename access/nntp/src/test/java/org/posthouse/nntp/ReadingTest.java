@@ -119,6 +119,31 @@ class ReadingTest {
     }
 
     @Test
+    void anArticleThatWasReadAheadIsSentOnlyIfNothingHasChanged() throws IOException {
+        PublicFolder folder = own("own.ahead", OTHER);
+        groups.add(folder, IntStream.rangeClosed(1, 12).mapToObj(i -> "\n" + (i + "\n").repeat(i == 4 ? 20_000 : 1)).toList());
+        try (NntpClient client = TestNews.client(address, OTHER)) {
+            client.expect(211, "GROUP own.ahead");
+            readInOrder(client, 1, 5);
+            groups.remove(folder, 6);
+            client.expect(423, "ARTICLE 6");
+            readInOrder(client, 7, 8);
+            groups.changes().set(folder, folder.settings().newsgroup("own.later"));
+            assertThat(client.lines(221, "HEAD 9")).contains("Xref: news.example.org own.later:9");
+            readInOrder(client, 10, 11);
+            groups.changes().grant(folder, OTHER, Rights.of("l"));
+            client.expect(412, "ARTICLE 12");
+        }
+    }
+
+    private static void readInOrder(NntpClient client, int first, int last) throws IOException {
+        for (int number = first; number <= last; number++) {
+            assertThat(client.lines(222, "BODY " + number).getLast()).isEqualTo("" + number);
+        }
+        client.expect(111, "DATE"); // answered after the next one is read
+    }
+
+    @Test
     void overviewFollowsTheFolderAndAgreesWithTheArticles() throws IOException {
         PublicFolder folder = own("own.many", OTHER);
         groups.add(

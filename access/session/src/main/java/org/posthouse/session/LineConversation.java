@@ -21,6 +21,9 @@ public abstract class LineConversation implements Conversation {
     /// Reads one command and writes its reply, also if it fails.
     protected abstract void next() throws IOException;
 
+    /// All replies are sent, and no command waits.
+    protected void idle() {}
+
     /// The line that answers a login.
     protected abstract String loginReply(Login.Outcome outcome);
 
@@ -40,6 +43,9 @@ public abstract class LineConversation implements Conversation {
             session.limitSilence();
             while (!session.over() && session.in().peek() >= 0) {
                 step(session);
+                if (!session.over() && session.in().buffered() == 0) {
+                    idle();
+                }
             }
             return true;
         } catch (SocketTimeoutException _) {

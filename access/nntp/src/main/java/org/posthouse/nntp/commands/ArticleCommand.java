@@ -50,7 +50,7 @@ enum ArticleCommand {
         Articles articles = Articles.selected(session);
         MessageRow row = articles.row(named ? number : session.selection().current())
                 .orElseThrow(() -> named ? new NewsRefusal(423, "No article has that number") : Selection.noCurrent());
-        try (Article article = articles.open(row)) {
+        try (Article article = session.ahead().open(articles, row)) {
             session.selection().select(articles.folder(), row.uid());
             reply(session.out(), articles, row.uid(), article);
         }
