@@ -203,8 +203,8 @@ public final class Article implements AutoCloseable {
     /// The value of the first field of this name as it is shown, unfolded; null if there is none.
     String header(String name) {
         if (headFields == null) {
- headFields = Headers.of(head);
-}
+            headFields = Headers.of(head);
+        }
         return headFields.first(name);
     }
 

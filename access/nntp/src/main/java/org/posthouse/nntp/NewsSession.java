@@ -1,6 +1,5 @@
 package org.posthouse.nntp;
 
-import org.posthouse.folders.PublicFolders;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.net.InetAddress;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.posthouse.folders.PublicFolders;
 import org.posthouse.link.SessionToken;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -85,7 +85,9 @@ public final class NewsSession extends LineSession {
 
     @Override
     protected MailStore seenBy(String reader, MailStore common) {
-        MailStore seen = server.others().map(others -> others.home().view(common, reader)).orElse(common);
+        MailStore seen = server.others()
+                .map(others -> others.home().view(common, reader))
+                .orElse(common);
         folders = new PublicFolders(seen);
         return seen;
     }

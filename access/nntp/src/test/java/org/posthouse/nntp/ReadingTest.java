@@ -121,7 +121,11 @@ class ReadingTest {
     @Test
     void anArticleThatWasReadAheadIsSentOnlyIfNothingHasChanged() throws IOException {
         PublicFolder folder = own("own.ahead", OTHER);
-        groups.add(folder, IntStream.rangeClosed(1, 12).mapToObj(i -> "\n" + (i + "\n").repeat(i == 4 ? 20_000 : 1)).toList());
+        groups.add(
+                folder,
+                IntStream.rangeClosed(1, 12)
+                        .mapToObj(i -> "\n" + (i + "\n").repeat(i == 4 ? 20_000 : 1))
+                        .toList());
         try (NntpClient client = TestNews.client(address, OTHER)) {
             client.expect(211, "GROUP own.ahead");
             readInOrder(client, 1, 5);

@@ -102,8 +102,8 @@ public final class PublicFolders {
     private PublicFolder folder(Mailbox mailbox, Entries entries) {
         Parsed parsed = last;
         if (!parsed.values.equals(entries.values())) {
-        long since = Long.parseLong(entries.values().getOrDefault(FolderSettings.NEWSGROUP_SINCE, "0"));
-        parsed = new Parsed(entries.values(), FolderSettings.of(entries.values()), since);
+            long since = Long.parseLong(entries.values().getOrDefault(FolderSettings.NEWSGROUP_SINCE, "0"));
+            parsed = new Parsed(entries.values(), FolderSettings.of(entries.values()), since);
             last = parsed;
         }
         return new PublicFolder(mailbox, parsed.settings, parsed.newsgroupSince);

@@ -1,8 +1,8 @@
 package org.posthouse.mailstore;
 
-import org.posthouse.mailstore.segments.SegmentRecord;
-import org.posthouse.mailstore.index.Hashes;
 import java.util.Arrays;
+import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.segments.SegmentRecord;
 
 /// The bytes of a message about to be stored.
 public sealed interface NewBody {
@@ -63,7 +63,10 @@ public sealed interface NewBody {
         /// Checks lengths and checksums, without decompressing.
         public void verify() {
             SegmentRecord header = SegmentRecord.verify(record);
-            if (header == null || !header.compressed() || header.length() != length || length > Limits.INLINE_BYTES_MAX) {
+            if (header == null
+                    || !header.compressed()
+                    || header.length() != length
+                    || length > Limits.INLINE_BYTES_MAX) {
                 throw damaged();
             }
         }

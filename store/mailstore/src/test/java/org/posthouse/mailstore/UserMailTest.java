@@ -1,10 +1,5 @@
 package org.posthouse.mailstore;
 
-import org.posthouse.mailstore.index.Hashes;
-import org.posthouse.mailstore.index.Rows;
-import org.posthouse.mailstore.index.Keys;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.mailstore.StoreFixture.USER;
@@ -14,13 +9,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action.ImportFolder;
+import org.posthouse.mailstore.index.Hashes;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Rows;
 
 class UserMailTest {
     private static final Action.Stamp THEN = new Action.Stamp(1_000_000, -300);
@@ -39,7 +39,9 @@ class UserMailTest {
             UserMail mail = new UserMail(owner, USER, USER, Duration.ofMinutes(1));
             mail.compressBodies();
             // The first two do not shrink, nor does the last piece of the third.
-            List<byte[]> bodies = Stream.of(0, 3, (256 << 10) + 1, 200_000, 2_500_000).map(byte[]::new).toList();
+            List<byte[]> bodies = Stream.of(0, 3, (256 << 10) + 1, 200_000, 2_500_000)
+                    .map(byte[]::new)
+                    .toList();
             try (FolderWriter writer = mail.writer(ImportFolder.named("INBOX"))) {
                 for (byte[] body : bodies) {
                     Arrays.fill(body, body.length / 3, body.length, (byte) 'x');

@@ -66,6 +66,11 @@ final class ImportBench implements Callable<Integer> {
     private boolean fullText;
 
     @Option(
+            names = "--peer-zstd",
+            description = "Also measure doveadm into a Dovecot that compresses, as Posthouse does.")
+    private boolean peerZstd;
+
+    @Option(
             names = "--rounds",
             defaultValue = "3",
             description = "Turns of each; the first finds Posthouse cold. Default: ${DEFAULT-VALUE}.")
@@ -172,6 +177,12 @@ final class ImportBench implements Callable<Integer> {
                         + " %s\nimapc_features = rfc822.size fetch-headers\nmail_prefetch_count = 20\n")
                 .formatted(source.imap().getPort(), Dovecot.PASSWORD);
         peer("doveadm sync, by IMAP", imapc, (target, user) -> doveadm(target, user, "imapc:"));
+        if (peerZstd) {
+            peer(
+                    "doveadm sync, by IMAP, zstd",
+                    imapc + Dovecot.ZSTD,
+                    (target, user) -> doveadm(target, user, "imapc:"));
+        }
         peer(
                 "doveadm sync, from the files",
                 "",

@@ -48,7 +48,6 @@ import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
-import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.move.MoveCodec;
 
 /// Actions as bytes, in two parts. The first is what the client asked, bodies by length and checksum: its hash
@@ -139,7 +138,9 @@ public final class ActionCodec {
             case Note note -> note(note, asked.octet(NOTE), rest);
             case Action.Remember remember ->
                 Memos.encode(remember, asked.octet(remember.expected().isEmpty() ? REMEMBER : REMEMBER_IF));
-            case Action.Import batch -> ImportActions.encode(batch, asked.octet(ImportActions.compressed(batch) ? IMPORT_COMPRESSED : IMPORT), rest);
+            case Action.Import batch ->
+                ImportActions.encode(
+                        batch, asked.octet(ImportActions.compressed(batch) ? IMPORT_COMPRESSED : IMPORT), rest);
             case Action.Restore restore -> RestoreActions.encode(restore, asked.octet(RESTORE), rest);
             case Heard heard -> heard(heard, asked.octet(HEARD));
             case Append append -> append(append, asked.octet(APPEND), rest);

@@ -15,6 +15,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.FlagWords;
+import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
 import org.posthouse.mailstore.index.Rows;
@@ -40,6 +41,7 @@ final class ImportActions {
             stage(work, piece);
         }
         String table = Memos.userTable(action.user());
+        prefetchMemos(work, table, action);
         UidSet.Builder placed = new UidSet.Builder();
         for (Action.ImportMessage each : action.messages()) {
             byte[] key = each.key().isEmpty() ? null : Keys.named(Keys.MEMO, table, each.key());
@@ -61,6 +63,20 @@ final class ImportActions {
         return new Action.Appended(mailbox.id, mailbox.uidValidity, placed.build());
     }
 
+    /// Hardly any of them exists, which one walk finds out for all.
+    private static void prefetchMemos(Work work, String table, Action.Import action) {
+        List<byte[]> keys = Stream.concat(
+                        action.messages().stream().map(Action.ImportMessage::key), action.memos().keySet().stream())
+                .filter(key -> !key.isEmpty())
+                .map(key -> Keys.named(Keys.MEMO, table, key))
+                .toList();
+        if (keys.size() > 1) {
+            try (Index.View before = work.index.view()) {
+                work.rows.prefetch(before, keys);
+            }
+        }
+    }
+
     static void stage(Work work, Action.Piece piece) {
         byte[] record = null;
         if (piece.bytes() instanceof NewBody.Compressed compressed) {
@@ -74,7 +90,8 @@ final class ImportActions {
                         work.meta.epoch(),
                         piece.stagedId(),
                         piece.offset(),
-                        piece.bytes().bytes()), record);
+                        piece.bytes().bytes()),
+                record);
     }
 
     private static long add(Work work, MailboxRow mailbox, Action.ImportMessage each) {
@@ -155,8 +172,8 @@ final class ImportActions {
 
     private static Stream<NewBody> bodies(Action.Import action) {
         return Stream.concat(
-                        action.pieces().stream().map(Action.Piece::bytes),
-                        action.messages().stream().map(each -> each.message().body()));
+                action.pieces().stream().map(Action.Piece::bytes),
+                action.messages().stream().map(each -> each.message().body()));
     }
 
     static void encode(Action.Import action, ByteWriter asked, ByteWriter rest) {
@@ -169,10 +186,10 @@ final class ImportActions {
         for (Action.Piece piece : action.pieces()) {
             asked.fixed64(piece.stagedId()).number(piece.offset());
             if (compressed) {
-BodyForms.encode(piece.bytes(), asked, rest);
-} else {
-rest.blob(piece.bytes().bytes());
-}
+                BodyForms.encode(piece.bytes(), asked, rest);
+            } else {
+                rest.blob(piece.bytes().bytes());
+            }
         }
         asked.number(action.messages().size());
         for (Action.ImportMessage each : action.messages()) {
@@ -197,7 +214,10 @@ rest.blob(piece.bytes().bytes());
                 asked.number());
         List<Action.Piece> pieces = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {
-            pieces.add(new Action.Piece(asked.fixed64(), asked.number(), compressed ? (NewBody.InEntry) BodyForms.decode(asked, rest) : new NewBody.Inline(rest.blob())));
+            pieces.add(new Action.Piece(
+                    asked.fixed64(),
+                    asked.number(),
+                    compressed ? (NewBody.InEntry) BodyForms.decode(asked, rest) : new NewBody.Inline(rest.blob())));
         }
         List<Action.ImportMessage> messages = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {

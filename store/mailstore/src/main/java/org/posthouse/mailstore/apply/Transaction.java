@@ -1,6 +1,5 @@
 package org.posthouse.mailstore.apply;
 
-import org.posthouse.mailstore.index.RowCache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.PrefetchedRows;
+import org.posthouse.mailstore.index.RowCache;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 

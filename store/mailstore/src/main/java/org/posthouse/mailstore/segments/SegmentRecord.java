@@ -1,8 +1,8 @@
 package org.posthouse.mailstore.segments;
 
-import java.util.Optional;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.Rows;
 

@@ -12,8 +12,16 @@ final class MemoryWatch {
     static final String FRONT_END = FaultInjector.FRONT_ENDS.get(1);
 
     private static final String[] HEADINGS = {
-        "min", "resident", "live heap", "committed heap", "JVM native", "of it code", "other malloc", "malloc free",
-        "threads", "open files"
+        "min",
+        "resident",
+        "live heap",
+        "committed heap",
+        "JVM native",
+        "of it code",
+        "other malloc",
+        "malloc free",
+        "threads",
+        "open files"
     };
     private static final String TITLE = "Memory of " + FRONT_END + " in MB";
 
