@@ -1,5 +1,6 @@
 package org.posthouse.nntp;
 
+import java.util.Optional;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.sharing.ClusterStores;
 import org.slf4j.Logger;
@@ -14,6 +15,17 @@ public final class ArticleAhead {
     private long last;
     private boolean due;
     private Article ready; // of that group, and closed, so that it pins no segment; or null
+    private long readyModSeq; // the group's highest before that was read
+
+    /// As [Articles#row].
+    public Optional<MessageRow> row(Articles in, long number) {
+        boolean known = ready != null && ready.row().uid() == number && group.id() == in.id();
+        return known && highestModSeq() == readyModSeq ? Optional.of(ready.row()) : in.row(number);
+    }
+
+    private long highestModSeq() {
+        return group.store().view(group.id()).highestModSeq();
+    }
 
     /// As [Articles#open].
     public Article open(Articles in, MessageRow row) {
@@ -32,7 +44,9 @@ public final class ArticleAhead {
     void read() {
         if (due) {
             due = false;
+            ready = null;
             try {
+                readyModSeq = highestModSeq();
                 group.row(last + 1).filter(Article::isReadAtOnce).ifPresent(this::read);
             } catch (RuntimeException e) { // The command that asks for it meets the same, and tells.
                 LOG.debug("Cannot read article {} of {} ahead", last + 1, group.newsgroup(), e);

@@ -8,7 +8,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.ResolverStyle;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /// The words of a command line, which blanks and tabs separate (RFC 3977 section 3.1).
 public final class NewsArguments {
@@ -18,7 +17,7 @@ public final class NewsArguments {
             .withZone(ZoneOffset.UTC);
 
     /// RFC 3977 section 3.6.
-    private static final Pattern MESSAGE_ID = Pattern.compile("<[!-=?-~]{1,248}>");
+    private static final int MESSAGE_ID_BYTES_MAX = 250;
 
     /// RFC 3977 section 9.8.
     private static final int DIGITS_MAX = 16;
@@ -39,7 +38,20 @@ public final class NewsArguments {
     }
 
     public static boolean isMessageId(String text) {
-        return MESSAGE_ID.matcher(text).matches();
+        return text.length() > 2
+                && text.length() <= MESSAGE_ID_BYTES_MAX
+                && text.charAt(0) == '<'
+                && text.indexOf('>') == text.length() - 1
+                && allBetween(text, '!', '~');
+    }
+
+    private static boolean allBetween(String text, char lowest, char highest) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < lowest || text.charAt(at) > highest) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public boolean more() {
@@ -97,7 +109,7 @@ public final class NewsArguments {
     }
 
     private static long number(String digits) {
-        if (digits.isEmpty() || digits.length() > DIGITS_MAX || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (digits.isEmpty() || digits.length() > DIGITS_MAX || !allBetween(digits, '0', '9')) {
             throw new NewsRefusal.Syntax("An article number is expected");
         }
         return Long.parseLong(digits);
