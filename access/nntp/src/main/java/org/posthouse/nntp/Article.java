@@ -58,7 +58,9 @@ public final class Article implements AutoCloseable {
         own = Headers.of(Arrays.copyOf(start, bodyOffset));
         messageId = messageId(own, row, pathName);
         String named = Objects.requireNonNullElse(own.first("Newsgroups"), "");
-        List<String> groups = named.equals(group) ? List.of(group) : Arrays.stream(named.split(",")).map(String::strip).toList();
+        List<String> groups = named.equals(group)
+                ? List.of(group)
+                : Arrays.stream(named.split(",")).map(String::strip).toList();
         boolean posted = groups.contains(group) || (Control.keeps(group) && !named.isEmpty());
         newsgroups = posted ? groups : List.of(group);
         head = shown(own, replacements(own, pathName, posted ? named : group), xref.apply(this));

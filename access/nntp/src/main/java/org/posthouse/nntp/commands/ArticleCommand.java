@@ -48,7 +48,8 @@ enum ArticleCommand {
         long number = named ? in.number() : 0;
         in.end();
         Articles articles = Articles.selected(session);
-        MessageRow row = session.ahead().row(articles, named ? number : session.selection().current())
+        MessageRow row = session.ahead()
+                .row(articles, named ? number : session.selection().current())
                 .orElseThrow(() -> named ? new NewsRefusal(423, "No article has that number") : Selection.noCurrent());
         try (Article article = session.ahead().open(articles, row)) {
             session.selection().select(articles.folder(), row.uid());
