@@ -69,7 +69,7 @@ final class Model {
 
     private static int sum(NewBody body) {
         return switch (body) {
-            case NewBody.Inline inline -> Hashes.crc32c(inline.bytes());
+            case NewBody.InEntry inline -> Hashes.crc32c(inline.bytes());
             case NewBody.Staged staged -> staged.crc32c();
         };
     }
