@@ -24,7 +24,7 @@ import org.posthouse.mailstore.index.MessageRow;
 /// A stored message as news shows it. What RFC 5536 section 3.1 demands of an article and a mail lacks is supplied,
 /// the same on every node and each time; the stored bytes stay as they are. Texts are octet strings. Close it.
 public final class Article implements AutoCloseable {
-    private static final int FIRST_BYTES = 4 << 10;
+    private static final int FIRST_BYTES = 16 << 10;
     private static final int BLOCK_BYTES = 32 << 10;
     private static final String XREF = "Xref";
     static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, d MMM uuuu HH:mm:ss xx", Locale.ENGLISH)
@@ -37,7 +37,8 @@ public final class Article implements AutoCloseable {
     private final String messageId;
     private final List<String> newsgroups;
     private final Headers own;
-    private final Headers head;
+    private final byte[] head; // as it is shown
+    private Headers headFields; // null until one is asked for
 
     /// Hears how far the body is written.
     public interface Progress {
@@ -57,7 +58,9 @@ public final class Article implements AutoCloseable {
         own = Headers.of(Arrays.copyOf(start, bodyOffset));
         messageId = messageId(own, row, pathName);
         String named = Objects.requireNonNullElse(own.first("Newsgroups"), "");
-        List<String> groups = Arrays.stream(named.split(",")).map(String::strip).toList();
+        List<String> groups = named.equals(group)
+                ? List.of(group)
+                : Arrays.stream(named.split(",")).map(String::strip).toList();
         boolean posted = groups.contains(group) || (Control.keeps(group) && !named.isEmpty());
         newsgroups = posted ? groups : List.of(group);
         head = shown(own, replacements(own, pathName, posted ? named : group), xref.apply(this));
@@ -82,6 +85,11 @@ public final class Article implements AutoCloseable {
             body.close();
             throw e;
         }
+    }
+
+    /// Whether all of it is read when it is opened, so that it can still be written whole after [#close].
+    static boolean isReadAtOnce(MessageRow row) {
+        return row.size() <= FIRST_BYTES;
     }
 
     private static byte[] start(MailStore.Body body) {
@@ -150,7 +158,7 @@ public final class Article implements AutoCloseable {
     }
 
     /// A stored Xref has another server's numbers, and a seal is for this server alone.
-    private static Headers shown(Headers own, Map<String, String> replacements, String xref) {
+    private static byte[] shown(Headers own, Map<String, String> replacements, String xref) {
         StringBuilder text = new StringBuilder(own.block().length + 200);
         replacements.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
         for (int field = 0; field < own.size(); field++) {
@@ -172,7 +180,7 @@ public final class Article implements AutoCloseable {
                 text.setCharAt(at, ' ');
             }
         }
-        return Headers.of(Octets.bytes(text.toString()));
+        return Octets.bytes(text.toString());
     }
 
     /// Whether the first line is the `From ` of an mbox file.
@@ -196,7 +204,10 @@ public final class Article implements AutoCloseable {
 
     /// The value of the first field of this name as it is shown, unfolded; null if there is none.
     String header(String name) {
-        return head.first(name);
+        if (headFields == null) {
+            headFields = Headers.of(head);
+        }
+        return headFields.first(name);
     }
 
     Headers storedHeader() {
@@ -206,14 +217,14 @@ public final class Article implements AutoCloseable {
     /// Reads all of it.
     Size size() throws IOException {
         DotWriter header = new DotWriter(OutputStream.nullOutputStream(), (byte) '\n');
-        header.write(head.block(), 0, head.block().length);
+        header.write(head, 0, head.length);
         DotWriter body = body(OutputStream.nullOutputStream(), 0, _ -> {});
         return new Size(header.bytes() + 2 + body.bytes(), body.lines());
     }
 
     /// The header as lines of a multi-line block, without the empty line.
     public void writeHead(OutputStream out) throws IOException {
-        new DotWriter(out, (byte) '\n').write(head.block(), 0, head.block().length);
+        new DotWriter(out, (byte) '\n').write(head, 0, head.length);
     }
 
     /// The same for the body.

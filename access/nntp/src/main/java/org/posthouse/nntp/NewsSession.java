@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.posthouse.folders.PublicFolders;
 import org.posthouse.link.SessionToken;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -33,6 +34,8 @@ public final class NewsSession extends LineSession {
     private final NewsServer server;
     private final NewsReplies out = new NewsReplies(this::send);
     private final Selection selection = new Selection();
+    private final ArticleAhead ahead = new ArticleAhead();
+    private PublicFolders folders; // null before the log-in
     private String mechanisms = "";
     private Epoch readSince; // null unless the command under way reads
     private boolean blockFollows;
@@ -54,6 +57,10 @@ public final class NewsSession extends LineSession {
     @Override
     protected RuntimeException syntaxError(String text) {
         return new NewsRefusal.Syntax(text);
+    }
+
+    public ArticleAhead ahead() {
+        return ahead;
     }
 
     public Selection selection() {
@@ -78,7 +85,15 @@ public final class NewsSession extends LineSession {
 
     @Override
     protected MailStore seenBy(String reader, MailStore common) {
-        return server.others().map(others -> others.home().view(common, reader)).orElse(common);
+        MailStore seen = server.others()
+                .map(others -> others.home().view(common, reader))
+                .orElse(common);
+        folders = new PublicFolders(seen);
+        return seen;
+    }
+
+    PublicFolders folders() {
+        return folders;
     }
 
     /// Different for each command of any session, and the same when another owner carries one out again.

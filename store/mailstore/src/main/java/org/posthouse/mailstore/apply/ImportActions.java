@@ -15,6 +15,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.FlagWords;
+import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
 import org.posthouse.mailstore.index.Rows;
@@ -40,6 +41,7 @@ final class ImportActions {
             stage(work, piece);
         }
         String table = Memos.userTable(action.user());
+        prefetchMemos(work, table, action);
         UidSet.Builder placed = new UidSet.Builder();
         for (Action.ImportMessage each : action.messages()) {
             byte[] key = each.key().isEmpty() ? null : Keys.named(Keys.MEMO, table, each.key());
@@ -61,7 +63,26 @@ final class ImportActions {
         return new Action.Appended(mailbox.id, mailbox.uidValidity, placed.build());
     }
 
+    /// Hardly any of them exists, which one walk finds out for all.
+    private static void prefetchMemos(Work work, String table, Action.Import action) {
+        List<byte[]> keys = Stream.concat(
+                        action.messages().stream().map(Action.ImportMessage::key), action.memos().keySet().stream())
+                .filter(key -> !key.isEmpty())
+                .map(key -> Keys.named(Keys.MEMO, table, key))
+                .toList();
+        if (keys.size() > 1) {
+            try (Index.View before = work.index.view()) {
+                work.rows.prefetch(before, keys);
+            }
+        }
+    }
+
     static void stage(Work work, Action.Piece piece) {
+        byte[] record = null;
+        if (piece.bytes() instanceof NewBody.Compressed compressed) {
+            compressed.verify();
+            record = compressed.record();
+        }
         MessageActions.stage(
                 work,
                 new Entry.Stage(
@@ -69,7 +90,8 @@ final class ImportActions {
                         work.meta.epoch(),
                         piece.stagedId(),
                         piece.offset(),
-                        piece.bytes().bytes()));
+                        piece.bytes().bytes()),
+                record);
     }
 
     private static long add(Work work, MailboxRow mailbox, Action.ImportMessage each) {
@@ -141,11 +163,17 @@ final class ImportActions {
     }
 
     static int bodyBytes(Action.Import action) {
+        return bodies(action).mapToInt(ActionCodec::inlineBytes).sum();
+    }
+
+    static boolean compressed(Action.Import action) {
+        return bodies(action).anyMatch(NewBody.Compressed.class::isInstance);
+    }
+
+    private static Stream<NewBody> bodies(Action.Import action) {
         return Stream.concat(
-                        action.pieces().stream().map(Action.Piece::bytes),
-                        action.messages().stream().map(each -> each.message().body()))
-                .mapToInt(ActionCodec::inlineBytes)
-                .sum();
+                action.pieces().stream().map(Action.Piece::bytes),
+                action.messages().stream().map(each -> each.message().body()));
     }
 
     static void encode(Action.Import action, ByteWriter asked, ByteWriter rest) {
@@ -153,10 +181,15 @@ final class ImportActions {
         asked.text(folder.name()).text(folder.specialUse()).flag(folder.subscribed());
         asked.number(folder.uidValidity()).number(folder.uidNext()).flag(folder.replace());
         asked.number(folder.history().modSeq()).number(folder.history().floor()).number(folder.id());
+        boolean compressed = compressed(action);
         asked.number(action.pieces().size());
         for (Action.Piece piece : action.pieces()) {
             asked.fixed64(piece.stagedId()).number(piece.offset());
-            rest.blob(piece.bytes().bytes());
+            if (compressed) {
+                BodyForms.encode(piece.bytes(), asked, rest);
+            } else {
+                rest.blob(piece.bytes().bytes());
+            }
         }
         asked.number(action.messages().size());
         for (Action.ImportMessage each : action.messages()) {
@@ -169,7 +202,7 @@ final class ImportActions {
         Memos.encode(new Action.Remember(action.user(), action.memos()), asked);
     }
 
-    static Action.Import decode(ByteReader asked, ByteReader rest) {
+    static Action.Import decode(ByteReader asked, ByteReader rest, boolean compressed) {
         var folder = new Action.ImportFolder(
                 asked.text(),
                 asked.text(),
@@ -181,7 +214,10 @@ final class ImportActions {
                 asked.number());
         List<Action.Piece> pieces = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {
-            pieces.add(new Action.Piece(asked.fixed64(), asked.number(), new NewBody.Inline(rest.blob())));
+            pieces.add(new Action.Piece(
+                    asked.fixed64(),
+                    asked.number(),
+                    compressed ? (NewBody.InEntry) BodyForms.decode(asked, rest) : new NewBody.Inline(rest.blob())));
         }
         List<Action.ImportMessage> messages = new ArrayList<>();
         for (int left = asked.count(); left > 0; left--) {
