@@ -308,7 +308,9 @@ final class Connections implements AutoCloseable {
 
     /// Closes what has waited for another message long enough, and those whose servers take too long. To be called
     /// several times a second.
-    void tidy() {
+    ///
+    /// @return whether anything is left to watch
+    boolean tidy() {
         deadlines.enforce();
         long now = now();
         lock.lock();
@@ -320,6 +322,7 @@ final class Connections implements AutoCloseable {
                 }
             }
             hosts.values().removeIf(host -> host.users == 0 && host.idle.isEmpty() && now >= host.silentUntil);
+            return !hosts.isEmpty();
         } finally {
             lock.unlock();
         }

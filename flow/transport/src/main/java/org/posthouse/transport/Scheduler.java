@@ -2,12 +2,13 @@ package org.posthouse.transport;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,6 +32,11 @@ final class Scheduler implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
     /// Between two looks for new mail: short while some comes.
     private static final Retries.Pauses LOOKS = new Retries.Pauses(Duration.ofMillis(5), TICK);
+    /// Between two rounds that had nothing to do.
+    private static final Duration IDLE = Duration.ofSeconds(1);
+    /// The same on a node that is not the owner; [#begin] ends the pause.
+    private static final Duration STANDBY = Duration.ofMinutes(1);
+
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(12);
     private static final int READ_MAX = 1000;
     private static final int SWEEP_MAX = 250;
@@ -42,12 +48,13 @@ final class Scheduler implements AutoCloseable {
     private final Transport.Settings settings;
     private final InstantSource clock;
     private final long origin = System.nanoTime();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final List<Semaphore> wakeups = new ArrayList<>(); // one for each loop
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final DeliverySchedule schedule; // under the lock
     private volatile Reading reading; // null while nothing is to be delivered
     private volatile String trouble = "";
+    private volatile boolean closed;
 
     /// How far the queue is read since delivery began, by the numbers of its messages.
     private static final class Reading {
@@ -75,15 +82,13 @@ final class Scheduler implements AutoCloseable {
         this.schedule = new DeliverySchedule(settings.within(), settings.beyond(), connections::eachMax, new Random());
         repeat("transport", () -> asOwner(this::readNew));
         repeat("sweep", () -> asOwner(this::sweep));
-        repeat("connections", () -> {
-            connections.tidy();
-            return TICK;
-        });
+        repeat("connections", this::tidy);
     }
 
     /// Begins to deliver.
     void begin() {
         reading = new Reading();
+        wakeups.forEach(Semaphore::release);
     }
 
     /// Begins nothing new; what is under way may end.
@@ -117,11 +122,12 @@ final class Scheduler implements AutoCloseable {
 
     /// @param step returns how long to pause after it
     private void repeat(String name, Supplier<Duration> step) {
+        Semaphore wakeup = new Semaphore(0);
+        wakeups.add(wakeup);
         Thread.ofVirtual().name(name + "-" + virtualServer).start(() -> {
             try {
-                Duration pause = LOOKS.first();
-                while (!closed.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                    pause = step.get();
+                while (!closed) {
+                    boolean _ = wakeup.tryAcquire(step.get().toNanos(), TimeUnit.NANOSECONDS);
                 }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
@@ -129,15 +135,23 @@ final class Scheduler implements AutoCloseable {
         });
     }
 
+    private Duration tidy() {
+        // In this order: a former owner starts no attempt, and only an attempt opens a connection.
+        Duration rest = reading == null ? STANDBY : IDLE;
+        boolean running = locked(schedule::running) > 0;
+        return connections.tidy() || running ? TICK : rest;
+    }
+
     private Duration asOwner(Function<Reading, Duration> step) {
         Reading read = reading;
+        if (read == null) {
+            return STANDBY;
+        }
         try {
-            if (read != null) {
-                var _ = store.enter();
-                Duration pause = step.apply(read);
-                trouble = "";
-                return pause;
-            }
+            var _ = store.enter();
+            Duration pause = step.apply(read);
+            trouble = "";
+            return pause;
         } catch (StoreException e) {
             LOG.debug("{}: queue run deferred: {}", virtualServer, e.getMessage());
         } catch (RuntimeException e) {
@@ -234,7 +248,7 @@ final class Scheduler implements AutoCloseable {
                 age(message);
             }
         }
-        return TICK;
+        return some.isEmpty() ? IDLE : TICK;
     }
 
     private void age(Queued message) {
@@ -315,7 +329,8 @@ final class Scheduler implements AutoCloseable {
     @Override
     public void close() {
         end();
-        closed.countDown();
+        closed = true;
+        wakeups.forEach(Semaphore::release);
         connections.close();
         lock.lock();
         try {

@@ -27,7 +27,7 @@ public record Point(BackupResult.Summary summary, Ref cluster, Map<String, Serve
     ///
     /// @param offset of its bytes in the tar archive
     /// @param frames in a zstd pack: where the file's first frame begins in the compressed archive, and where each
-    // ends
+    ///     ends
     record Ref(
             String pack,
             String file,

@@ -86,8 +86,8 @@ public interface StoreSnapshot extends Closeable {
     /// In about the given order.
     void bodies(List<Long> ids, BodyReader reader) throws IOException;
 
-    /// The same as they are stored: each is its length in eight bytes, then its segment records. From feature level 22
-    // on.
+    /// The same as they are stored: each is its length in eight bytes, then its segment records. From feature level
+    /// 22 on.
     void storedBodies(List<Long> ids, BodyReader reader) throws IOException;
 
     List<MemoPage> memoPages() throws IOException;

@@ -112,10 +112,10 @@ sealed interface InstalledServer extends Closeable {
     record Peer(String name, ForeignSite site, InetSocketAddress smtp, Dovecot dovecot) implements InstalledServer {
         static final Path XAPIAN = Path.of("/usr/lib/dovecot/modules/lib21_fts_xapian_plugin.so");
         private static final long IDLE_MILLIS_MAX = 10;
-        
-/// Xapian's are those of its README.
-private static String settings(boolean indexed) {
-return """
+
+        /// Xapian's are those of its README.
+        private static String settings(boolean indexed) {
+            return """
                 mail_plugins = quota %s
                 protocol imap {
                   mail_plugins = $mail_plugins imap_quota
@@ -132,9 +132,10 @@ return """
                 service indexer-worker {
                   vsz_limit = 2G
                 }
-                """.formatted(indexed ? "fts fts_xapian" : ""); }
+                """.formatted(indexed ? "fts fts_xapian" : "");
+        }
 
-static Peer start(Path parent, String resolver, boolean indexed) throws IOException {
+        static Peer start(Path parent, String resolver, boolean indexed) throws IOException {
             ForeignSite site = ForeignSite.on(Host.loopback(parent), "example.org");
             Peer peer = new Peer(
                     indexed ? "Postfix, Dovecot, Xapian" : "Postfix, Dovecot, no index",
