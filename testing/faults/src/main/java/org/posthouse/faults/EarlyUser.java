@@ -105,11 +105,16 @@ final class EarlyUser {
         }
     }
 
-    void expectEverything() throws IOException {
-        List<String> expected = IntStream.rangeClosed(0, SAVED)
+    /// What INBOX has in the end.
+    static List<String> expectedIds() {
+        return IntStream.rangeClosed(0, SAVED)
                 .filter(n -> n != SAVED - 2)
                 .mapToObj(n -> "c" + n)
                 .toList();
+    }
+
+    void expectEverything() throws IOException {
+        List<String> expected = expectedIds();
         try (ImapClient imap = login(machine)) {
             resync(imap);
             report.expect(ids(imap).equals(expected), "the user has all %d messages, in order", expected.size());
