@@ -30,8 +30,8 @@ import org.slf4j.LoggerFactory;
 final class Scheduler implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
     private static final Duration TICK = Duration.ofMillis(250);
-    /// Between two looks for new mail: short while some comes.
-    private static final Retries.Pauses LOOKS = new Retries.Pauses(Duration.ofMillis(5), TICK);
+    /// Between two looks for new mail: short while some comes, but long enough for attempts to share commits.
+    private static final Retries.Pauses LOOKS = new Retries.Pauses(Duration.ofMillis(20), TICK);
     /// Between two rounds that had nothing to do.
     private static final Duration IDLE = Duration.ofSeconds(1);
     /// The same on a node that is not the owner; [#begin] ends the pause.
