@@ -109,6 +109,7 @@ final class ModelTest {
             case Action.Enqueue _,
                     Action.Passed _,
                     Action.Note _,
+                    Action.UpdateQueue _,
                     Action.Remember _,
                     Action.Remove _,
                     Action.Import _,
