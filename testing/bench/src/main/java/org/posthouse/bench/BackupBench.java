@@ -67,6 +67,9 @@ final class BackupBench implements Callable<Integer> {
     @Option(names = "--no-restore", description = "Measure backups only.")
     private boolean noRestore;
 
+    @Option(names = "--no-text-index", description = "Keep no full-text index, which saves minutes of waiting.")
+    private boolean noTextIndex;
+
     @Option(names = "--no-peer", description = "Leave restic out.")
     private boolean noPeer;
 
@@ -118,6 +121,9 @@ final class BackupBench implements Callable<Integer> {
         String key = "--key-file=" + folder.resolve("key");
         long stored;
         try (RunningSample cluster = RunningSample.start(folder.resolve("old"), layout)) {
+            if (noTextIndex) {
+                TextIndexSwitch.set(cluster, "vs1", "off");
+            }
             cluster.command("backup", "setup", "--to=" + backup, "--every=never", key);
             MeasuredServer target = target(cluster.imap(1), RunningSample.PASSWORD);
             backups("posthouse", target, cluster.processes(), backup, () -> out.append(
