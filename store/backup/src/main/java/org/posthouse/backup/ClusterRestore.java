@@ -70,8 +70,8 @@ final class ClusterRestore {
                     UpdateRegistry.of("", Field.RESTORE_PROGRESS.set(""), Field.RESTORING_CLUSTER.set(point.id())));
             start(true, true);
         } else {
-            throw new IOException(
-                    "the restore of another point has not finished. Repeat it without --at, or give --in-place or --abandon");
+            throw new IOException("the restore of another point has not finished. Repeat it without --at,"
+                    + " or give --in-place or --abandon");
         }
         return finish();
     }

@@ -92,7 +92,8 @@ final class InstalledBench implements Callable<Integer> {
         List<String> addresses = MeasuredServer.users("user%d@example.org", users);
         InstalledLoad load = new InstalledLoad(addresses);
         out.printf(
-                "Posthouse bench installed: %,d users, %d connections, turns of %,d messages of %,d bytes on average%n%s",
+                "Posthouse bench installed: %,d users, %d connections, turns of %,d messages"
+                        + " of %,d bytes on average%n%s",
                 users,
                 connections,
                 messages,

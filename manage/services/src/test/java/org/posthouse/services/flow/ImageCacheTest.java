@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.directory.DirectoryImage;
 
 class ImageCacheTest {
     @Test
@@ -22,8 +24,11 @@ class ImageCacheTest {
         assertThat(cache.get(image)).isEqualTo(1);
         now.incrementAndGet();
         assertThat(cache.get(image)).isEqualTo(2);
-        assertThat(cache.get(
-                        image.apply(new Change(image.version(), 0, List.of())).image()))
+        assertThat(cache.get(image.apply(new Change(
+                                image.version(),
+                                0,
+                                List.of(new Event.DomainAdded(new DirectoryImage.Domain("example.org")))))
+                        .image()))
                 .isEqualTo(3);
     }
 }

@@ -140,9 +140,7 @@ public final class ActionCodec {
             case Action.UpdateQueue batch -> TransportQueue.encode(batch, asked.octet(UPDATE_QUEUE));
             case Action.Remember remember ->
                 Memos.encode(remember, asked.octet(remember.expected().isEmpty() ? REMEMBER : REMEMBER_IF));
-            case Action.Import batch ->
-                ImportActions.encode(
-                        batch, asked.octet(ImportActions.compressed(batch) ? IMPORT_COMPRESSED : IMPORT), rest);
+            case Action.Import batch -> ImportActions.encode(batch, asked.octet(tag(batch)), rest);
             case Action.Restore restore -> RestoreActions.encode(restore, asked.octet(RESTORE), rest);
             case Heard heard -> heard(heard, asked.octet(HEARD));
             case Append append -> append(append, asked.octet(APPEND), rest);
@@ -397,6 +395,10 @@ public final class ActionCodec {
             asked.text(each.entry()).flag(each.value() != null);
             asked.blob(Octets.bytes(each.value() == null ? "" : each.value()));
         }
+    }
+
+    private static int tag(Action.Import batch) {
+        return ImportActions.compressed(batch) ? IMPORT_COMPRESSED : IMPORT;
     }
 
     public static int inlineBytes(NewBody body) {
