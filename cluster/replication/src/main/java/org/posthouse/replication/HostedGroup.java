@@ -419,7 +419,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
         leading.succession().keepConnected();
         for (Follower follower : followers()) {
             if (follower.lastHeardMillis() > SILENT_MILLIS) {
-                rpc.reconnect(RaftIds.peer(follower.id()), SILENT_RECONNECT);
+                rpc.reconnectSilent(RaftIds.peer(follower.id()), SILENT_RECONNECT);
             }
         }
     }

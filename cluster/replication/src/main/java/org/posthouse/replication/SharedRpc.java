@@ -69,6 +69,9 @@ public final class SharedRpc implements ServerFactory {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRpc.class);
     private static final Duration REFUSED_RECONNECT = Duration.ofSeconds(1);
     private static final Duration SILENT_RECONNECT = Duration.ofSeconds(10);
+    /// A peer that has answered within this time is only slow. A new connection would interrupt all groups.
+    private static final Duration ALIVE_WITHIN = Duration.ofSeconds(2);
+
     private static final Duration GREET_AGAIN = Duration.ofSeconds(4);
     private static final Duration PORT_CLOSE_MAX = Duration.ofSeconds(1);
     /// How long a silent leader is given to vote.
@@ -80,6 +83,9 @@ public final class SharedRpc implements ServerFactory {
     private final Map<RaftPeerId, Long> reconnected = new ConcurrentHashMap<>();
     /// When a peer was last greeted on its present connection.
     private final Map<RaftPeerId, Long> greeted = new ConcurrentHashMap<>();
+
+    /// When a peer last answered a request for its vote.
+    private final Map<RaftPeerId, Long> answered = new ConcurrentHashMap<>();
 
     private final HeartbeatBatcher batcher;
     private final GrpcServicesImpl grpc;
@@ -146,6 +152,14 @@ public final class SharedRpc implements ServerFactory {
             // Ending the old channel may take seconds.
             Thread.ofVirtual().name("reconnect-" + peer).start(() -> grpc.getProxies()
                     .resetProxy(peer));
+        }
+    }
+
+    /// The same for a peer that one group does not hear, unless it has just answered another.
+    void reconnectSilent(RaftPeerId peer, Duration pause) {
+        Long last = answered.get(peer);
+        if (last == null || System.nanoTime() - last > ALIVE_WITHIN.toNanos()) {
+            reconnect(peer, pause);
         }
     }
 
@@ -376,13 +390,15 @@ public final class SharedRpc implements ServerFactory {
         private RequestVoteReplyProto requestVote(RequestVoteRequestProto request, RaftPeerId peer) throws IOException {
             long asked = System.nanoTime();
             try {
-                return grpc.requestVote(request);
+                RequestVoteReplyProto reply = grpc.requestVote(request);
+                rpc.answered.put(peer, System.nanoTime());
+                return reply;
             } catch (StatusRuntimeException e) {
                 switch (e.getStatus().getCode()) {
                     case UNAVAILABLE -> rpc.reconnect(peer, REFUSED_RECONNECT);
                     case CANCELLED, DEADLINE_EXCEEDED -> {
                         if (System.nanoTime() - asked > rpc.silentAfter.toNanos()) {
-                            rpc.reconnect(peer, SILENT_RECONNECT);
+                            rpc.reconnectSilent(peer, SILENT_RECONNECT);
                         }
                     }
                     default -> LOG.debug("{} refuses to vote", peer, e);

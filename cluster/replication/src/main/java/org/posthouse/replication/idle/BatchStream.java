@@ -87,7 +87,7 @@ final class BatchStream implements StreamObserver<byte[]> {
         close();
     }
 
-    void resumeUnanswered() {
+    private void resumeUnanswered() {
         Batch batch = unanswered;
         if (batch != null) {
             batch.senders().forEach(IdleSender::resumeHeartbeats);

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /// Sends the heartbeats of this process' idle leaders, one batch for each peer. They are Raft's own heartbeats at the
 /// usual interval, so elections and leases work as without it. A sender whose heartbeat is refused, or not answered
-/// within half an interval, goes back to sending its own.
+/// within an interval, goes back to sending its own.
 public final class HeartbeatBatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatBatcher.class);
 
@@ -49,7 +49,7 @@ public final class HeartbeatBatcher implements AutoCloseable {
     }
 
     private void run() {
-        long half = interval.toNanos() / 2;
+
         try {
             while (!closed) {
                 long next = System.nanoTime() + interval.toNanos();
@@ -59,10 +59,7 @@ public final class HeartbeatBatcher implements AutoCloseable {
                     LOG.warn("Failed to send a batch of heartbeats, will retry", e);
                     senders.forEach(IdleSender::resumeHeartbeats);
                 }
-                if (!streams.isEmpty()) {
-                    sleepUntil(next - half);
-                    giveUpOnUnanswered();
-                }
+
                 sleepUntil(next);
             }
         } finally {
@@ -95,10 +92,6 @@ public final class HeartbeatBatcher implements AutoCloseable {
 
     private BatchStream stream(String address) {
         return streams.computeIfAbsent(address, _ -> BatchStream.open(address, tls));
-    }
-
-    void giveUpOnUnanswered() {
-        streams.values().forEach(BatchStream::resumeUnanswered);
     }
 
     void closeStreams() {

@@ -100,8 +100,7 @@ class HeartbeatBatcherTest {
         CompletableFuture<AppendEntriesReplyProto> late = new CompletableFuture<>();
         sendTo(BatchReceiver.service(_ -> late));
         Timestamp afterSending = Timestamp.currentTime();
-        batcher.giveUpOnUnanswered();
-        assertThat(next()).containsOnly("resume");
+
         batcher.send();
         assertThat(next()).containsOnly("resume");
         late.complete(reply(AppendResult.SUCCESS));
