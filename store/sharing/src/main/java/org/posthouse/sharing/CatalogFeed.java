@@ -132,8 +132,10 @@ final class CatalogFeed {
             } finally {
                 lock.unlock();
             }
+            // All polls check at the same moment, which wakes an idle node once.
+            long untilCheck = CHECK_EVERY.toNanos() - Math.floorMod(System.nanoTime(), CHECK_EVERY.toNanos());
             Void _ = next.copy()
-                    .completeOnTimeout(null, CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, untilCheck, TimeUnit.NANOSECONDS)
                     .join();
         }
     }

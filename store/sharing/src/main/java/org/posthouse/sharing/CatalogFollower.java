@@ -1,6 +1,5 @@
 package org.posthouse.sharing;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps this node's [ShareCatalog] of one virtual server current, and wakes those who watch its mailboxes.
 final class CatalogFollower {
-    private static final Duration RETRY_AFTER = Duration.ofMillis(100);
+
     private static final Logger LOG = LoggerFactory.getLogger(CatalogFollower.class);
 
     private final PeerServer server;
@@ -47,7 +46,7 @@ final class CatalogFollower {
                 apply(server.poll(new ByteWriter().fixed64(id).fixed64(feed).number(version)));
             } catch (StoreException e) {
                 LOG.debug("Cannot follow what {} shares, will retry: {}", server.name(), e.getMessage());
-                LockSupport.parkNanos(RETRY_AFTER.toNanos());
+                server.pause();
             } catch (RuntimeException e) {
                 LOG.error("Failed to follow what {} shares, will start over; please report this", server.name(), e);
                 feed = 0;

@@ -61,6 +61,7 @@ public final class ClusterStores implements AutoCloseable {
                 .map(name -> find(before, name).orElseGet(() -> start(name)))
                 .toList();
         before.stream().filter(server -> !remotes.contains(server)).forEach(PeerServer::close);
+        remotes.forEach(PeerServer::cancelStaleCalls);
         if (!before.equals(remotes)) {
             foldersVersion.incrementAndGet();
             trees.keySet().retainAll(names);

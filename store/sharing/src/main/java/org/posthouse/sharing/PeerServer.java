@@ -1,13 +1,13 @@
 package org.posthouse.sharing;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,8 +35,10 @@ final class PeerServer {
 
     private static final Opening OPENING = new Opening(ClusterStores.KIND, new TreeMap<>());
     private static final Duration RETRY_AFTER = Duration.ofMillis(50);
-    private static final Duration PROBE_EVERY = Duration.ofMillis(100);
-    private static final Duration OWNER_CHECK_EVERY = Duration.ofMillis(250);
+    private static final Duration PAUSE_MIN = Duration.ofMillis(100);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(500);
+
+    private static final Duration ANSWER_WAIT_MIN = Duration.ofMillis(250);
     private static final Logger LOG = LoggerFactory.getLogger(PeerServer.class);
 
     private final String name;
@@ -47,6 +49,7 @@ final class PeerServer {
     private final AtomicLong generation = new AtomicLong(-1);
     private final AtomicReference<Long> silentSince = new AtomicReference<>(); // null while it answers
     private final Deque<CommandId> spareCommands = new ConcurrentLinkedDeque<>();
+    private final Map<LinkStream, Link> calls = new ConcurrentHashMap<>(); // awaiting that owner's answer
     private volatile boolean closed;
 
     PeerServer(String name, long tag, ServerMap servers, StoreCallService local, ClusterStores stores) {
@@ -63,7 +66,26 @@ final class PeerServer {
 
     void close() {
         closed = true;
+        cancelStaleCalls();
         follower.wakeAll();
+    }
+
+    /// Ends the calls to a former owner: a frozen one ends nothing by itself.
+    void cancelStaleCalls() {
+        calls.forEach(this::cancelIfStale);
+    }
+
+    private void cancelIfStale(LinkStream call, Link owner) {
+        if (closed || !servers.owner(name).equals(Optional.of(owner))) {
+            call.reset("the owner of " + name + " has changed");
+        }
+    }
+
+    /// Between attempts in the background; longer the longer the server has been down.
+    void pause() {
+        Long since = silentSince.get();
+        long down = since == null ? 0 : System.nanoTime() - since;
+        LockSupport.parkNanos(Math.clamp(down / 10, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
     }
 
     boolean isClosed() {
@@ -180,25 +202,18 @@ final class PeerServer {
 
     private byte[] send(byte[] request, long end) throws IOException {
         Link owner = servers.owner(name).orElseThrow(() -> new IOException("no link to its owner"));
-        try (LinkStream stream = owner.open(OPENING, request)) {
-            stream.readTimeout(OWNER_CHECK_EVERY);
-            ByteArrayOutputStream reply = new ByteArrayOutputStream();
-            while (true) {
-                try {
-                    stream.input().transferTo(reply);
-                    break;
-                } catch (SocketTimeoutException e) { // a frozen owner ends nothing by itself
-                    if (closed
-                            || System.nanoTime() - end > 0
-                            || !servers.owner(name).equals(Optional.of(owner))) {
-                        throw e;
-                    }
-                }
-            }
-            if (reply.size() == 0) {
+        LinkStream stream = owner.open(OPENING, request);
+        calls.put(stream, owner);
+        try (stream) {
+            cancelIfStale(stream, owner);
+            stream.readTimeout(Duration.ofNanos(Math.max(end - System.nanoTime(), ANSWER_WAIT_MIN.toNanos())));
+            byte[] reply = stream.input().readAllBytes();
+            if (reply.length == 0) {
                 throw new IOException("its owner ended the call");
             }
-            return reply.toByteArray();
+            return reply;
+        } finally {
+            calls.remove(stream);
         }
     }
 
@@ -216,7 +231,7 @@ final class PeerServer {
             try {
                 ByteReader _ = attempt(ping, System.nanoTime() + Patience.FAILOVER.toNanos());
             } catch (IOException | StoreException _) {
-                LockSupport.parkNanos(PROBE_EVERY.toNanos());
+                pause();
             }
         }
     }

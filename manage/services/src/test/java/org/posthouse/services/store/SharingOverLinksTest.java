@@ -68,6 +68,7 @@ class SharingOverLinksTest {
     private StoreService first;
     private StoreService second;
     private Links links;
+    private ClusterStores stores;
     private MailStore view;
 
     @BeforeEach
@@ -89,7 +90,7 @@ class SharingOverLinksTest {
         }
         links = open(new Links(identity(authority, folder, "n1"), new LinkServices(), PATIENT));
         links.peers(peers);
-        ClusterStores stores = open(new ClusterStores(new Node("n1")));
+        stores = open(new ClusterStores(new Node("n1")));
         stores.follow();
         view = stores.view("vs1", first).of(ANN);
         change(new Action.SetAcl(
@@ -128,6 +129,11 @@ class SharingOverLinksTest {
     private static Action.Append append(NewBody body) {
         return new Action.Append(
                 BOB, "INBOX", List.of(new Action.NewMessage(body, Flags.NONE, new Action.Stamp(0, 0))));
+    }
+
+    private void failOver() {
+        ownerOfSecond = "n3";
+        stores.follow();
     }
 
     private Mailbox inbox() {
@@ -169,7 +175,7 @@ class SharingOverLinksTest {
                         id,
                         () -> heard.set(
                                 second.status(ClusterStores.nativeId(id)).messages() == 1)));
-        ownerOfSecond = "n3";
+        failOver();
         change(append(new NewBody.Inline(new byte[] {'x'})));
         Wait.until("the watcher is woken", heard::get);
     }
@@ -232,7 +238,7 @@ class SharingOverLinksTest {
                                 public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
                                     R result = super.execute(command, action, deadline);
                                     if (freezeAfterChange && name.equals("n2")) {
-                                        ownerOfSecond = "n3";
+                                        failOver();
                                         Wait.until("the end of the test", () -> over);
                                     }
                                     return result;
