@@ -4,12 +4,17 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Certificates of the cluster's authority that this process does not accept any more, and why. Somebody else knows
 /// them and says so here; links look here at each handshake, and end those that stand when more become known.
 public final class Revocation {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    /// Certificates that name a node. Each replication message is checked, and parsing the name is slow.
+    private final Set<X509Certificate> ofNodes = ConcurrentHashMap.newKeySet();
+
     private volatile Map<String, String> reasons = Map.of();
 
     private volatile ByName byName = (_, _) -> Optional.empty();
@@ -30,9 +35,13 @@ public final class Revocation {
 
     /// Why a certificate does not count as that of a node; empty if it does.
     public Optional<String> reasonAsNode(X509Certificate certificate) {
-        return PeerIdentity.peerName(certificate).filter(LinkServices::nodes).isPresent()
-                ? reason(certificate)
-                : Optional.of("that is not the certificate of a node of this cluster");
+        if (!ofNodes.contains(certificate)) {
+            if (PeerIdentity.peerName(certificate).filter(LinkServices::nodes).isEmpty()) {
+                return Optional.of("that is not the certificate of a node of this cluster");
+            }
+            ofNodes.add(certificate);
+        }
+        return reason(certificate);
     }
 
     /// Why a peer is refused, by its name or its certificate; empty if it is not.

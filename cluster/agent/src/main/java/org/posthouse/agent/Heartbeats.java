@@ -32,6 +32,7 @@ public final class Heartbeats implements LinkService, AutoCloseable {
     static final String KIND = "heartbeat";
     /// The id of the cluster that somebody is in. Earlier releases do not say it.
     static final String CLUSTER_FIELD = "cluster";
+    private static final int GROUPS_PER_PAUSE = 3;
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final long BETWEEN_NUDGES_NANOS = TimeUnit.MILLISECONDS.toNanos(HeartbeatExchange.BETWEEN_MILLIS);
 
@@ -88,7 +89,9 @@ public final class Heartbeats implements LinkService, AutoCloseable {
         Optional<String> leader = coordinator.get();
         note(heartbeat.node(), links.certificate());
         locked(() -> exchange.beat(heartbeat, image.get(), leader, millis())).ifPresent(this::send);
-        LockSupport.parkNanos(BETWEEN_NUDGES_NANOS);
+        // Every node parses all groups at each change, so large heartbeats are spaced further apart.
+        LockSupport.parkNanos(
+                BETWEEN_NUDGES_NANOS * Math.max(1, heartbeat.groups().size() / GROUPS_PER_PAUSE));
     }
 
     private void send(HeartbeatExchange.Send send) {
