@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.net.ServerSocketFactory;
@@ -45,7 +46,11 @@ import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Authority;
 import org.posthouse.login.Sasl;
 import org.posthouse.login.Secret;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.index.StoreMemory;
@@ -70,6 +75,7 @@ class ImportJobsTest implements ImportNode {
     private final PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
     private final RemoteLogins logins = new RemoteLogins(this, hashes);
     private final Queue<Runnable> started = new ArrayDeque<>();
+    private final List<NewBody> bodies = new CopyOnWriteArrayList<>();
     private Instant now = Instant.parse("2026-06-01T12:00:00Z");
     private ImportJobs jobs =
             new ImportJobs(this, () -> now, new JobRunner("import", () -> now.toEpochMilli(), started::add));
@@ -185,6 +191,20 @@ class ImportJobsTest implements ImportNode {
         }
         assertThat(stage()).isEqualTo(Stage.MOVED_IN);
         assertThat(here.all()).isEqualTo(old.all());
+    }
+
+    @Test
+    void bodiesAreCompressedOnlyOnceAllNodesCanReadThat() throws IOException {
+        point(RemoteServer.at(old.url()), Optional.of(seal("secret")));
+        for (int level : List.of(ClusterImage.THROUGHPUT_LEVEL - 1, ClusterImage.THROUGHPUT_LEVEL)) {
+            image = image.apply(new Change(image.version(), 0, List.of(new Event.FeatureLevelRaised(level))))
+                    .image();
+            old.folder("INBOX").put(level, "b".repeat(900 + level));
+            ask(Task.COPY, false);
+        }
+        assertThat(bodies)
+                .filteredOn(body -> body.length() > 900)
+                .hasExactlyElementsOfTypes(NewBody.Inline.class, NewBody.Compressed.class);
     }
 
     @Test
@@ -342,7 +362,16 @@ class ImportJobsTest implements ImportNode {
 
     @Override
     public Optional<MailStore> store(String virtualServer) {
-        return Optional.of(store);
+        return Optional.of(new ForwardingStore(store) {
+            @Override
+            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                if (action instanceof Action.Import batch) {
+                    batch.messages()
+                            .forEach(message -> bodies.add(message.message().body()));
+                }
+                return super.execute(command, action, deadline);
+            }
+        });
     }
 
     @Override
