@@ -57,7 +57,16 @@ final class Demo implements Callable<Integer> {
         long begun = System.nanoTime();
         try (RunningSample cluster = RunningSample.start(folder, RunningSample.Layout.standard())) {
             say("Up after %.1f s.", (System.nanoTime() - begun) / 1e9);
-            return tell(cluster);
+            int status = 1;
+            try {
+                status = tell(cluster);
+                return status;
+            } finally {
+                if (status != 0) {
+                    cluster.keep();
+                    say("The cluster's folder is left for inspection: %s", folder);
+                }
+            }
         }
     }
 
