@@ -40,10 +40,6 @@ final class SampleProcesses {
     /// The optimising compiler must not go by the rehearsal's profile (docs/design/runtime.md).
     private static final List<String> OWN_PROFILE = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
 
-    /// As the launcher has it for a node (docs/design/runtime.md).
-    private static final List<String> LESS_INLINING =
-            List.of("-XX:FreqInlineSize=80", "-XX:InlineSmallCode=800", "-XX:MaxInlineLevel=6");
-
     private SampleProcesses() {}
 
     /// Starts a node or front end; makes a lost node's folder anew.
@@ -60,7 +56,6 @@ final class SampleProcesses {
                         ? List.of("-Xms32m", "-Xmx256m", "-XX:MaxDirectMemorySize=192m")
                         : List.of("-Xms16m", "-Xmx128m", "-XX:MaxDirectMemorySize=64m"));
         options.addAll(node ? CONCURRENT : TIGHT);
-        options.addAll(node ? LESS_INLINING : List.of());
         if (folder.sample().nodes() > 1) {
             // Many on one machine: the optimising compiler would keep its cores busy for minutes after each start.
             options.add("-XX:TieredStopAtLevel=1");
