@@ -58,6 +58,11 @@ class MoreCampaignsClusterTest {
     @MethodSource("campaigns")
     void holds(String campaign) throws IOException {
         assumeTrue(CHOICE.matches("true|\\d+"), "slow campaigns run with -Dposthouse.campaigns=true");
-        ShortForm.alone(campaign.split(" "));
+        // The JMAP client trusts only the first cluster that it meets in a JVM, and `jmap` runs in this one.
+        if (campaign.startsWith("moves ")) {
+            ShortForm.forked(campaign.split(" "));
+        } else {
+            ShortForm.alone(campaign.split(" "));
+        }
     }
 }

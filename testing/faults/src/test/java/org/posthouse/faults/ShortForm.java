@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.posthouse.faults.Campaign.Ground;
+import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
 import picocli.CommandLine;
 
@@ -16,6 +19,7 @@ final class ShortForm implements AutoCloseable {
     /// Chromium aborts its requests at each such change (ERR_NETWORK_CHANGED).
     static final String INTERFACES = "network interfaces";
 
+    private static final Duration FORKED_LIMIT = Duration.ofMinutes(15);
     private static final Path STORIES = Path.of("target", "campaigns");
 
     private final Start start;
@@ -63,6 +67,39 @@ final class ShortForm implements AutoCloseable {
     /// Runs a campaign on a cluster of its own.
     static void alone(String... arguments) throws IOException {
         run(null, arguments);
+    }
+
+    /// The same in a JVM of its own.
+    static void forked(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("posthouse."))
+                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), ShortForm.class.getName()));
+        command.addAll(List.of(arguments));
+        Path output = Files.createTempFile(Files.createDirectories(STORIES), arguments[0] + "-", ".out");
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        if (!Processes.ended(process, FORKED_LIMIT) || process.exitValue() != 0) {
+            process.destroy();
+            throw new AssertionError(arguments[0] + " failed or timed out: " + Files.readString(output));
+        }
+        System.out.print(Files.readString(output));
+    }
+
+    /// For [#forked]. It exits, since clients' threads may linger.
+    public static void main(String[] arguments) throws IOException {
+        Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
+            failure.printStackTrace();
+            System.exit(1);
+        });
+        FaultsCommand.commandsInside();
+        alone(arguments);
+        System.exit(0);
     }
 
     private static void run(Ground ground, String... arguments) throws IOException {
