@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps this node's [ShareCatalog] of one virtual server current, and wakes those who watch its mailboxes.
 final class CatalogFollower {
-
     private static final Logger LOG = LoggerFactory.getLogger(CatalogFollower.class);
 
     private final PeerServer server;

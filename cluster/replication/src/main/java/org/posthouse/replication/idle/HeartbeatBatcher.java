@@ -49,7 +49,6 @@ public final class HeartbeatBatcher implements AutoCloseable {
     }
 
     private void run() {
-
         try {
             while (!closed) {
                 long next = System.nanoTime() + interval.toNanos();
@@ -59,7 +58,6 @@ public final class HeartbeatBatcher implements AutoCloseable {
                     LOG.warn("Failed to send a batch of heartbeats, will retry", e);
                     senders.forEach(IdleSender::resumeHeartbeats);
                 }
-
                 sleepUntil(next);
             }
         } finally {
