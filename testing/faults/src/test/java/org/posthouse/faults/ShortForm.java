@@ -93,8 +93,8 @@ final class ShortForm implements AutoCloseable {
 
     /// For [#forked]. It exits, since clients' threads may linger.
     public static void main(String[] arguments) throws IOException {
-        Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
-            failure.printStackTrace();
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            thread.getThreadGroup().uncaughtException(thread, failure);
             System.exit(1);
         });
         FaultsCommand.commandsInside();
