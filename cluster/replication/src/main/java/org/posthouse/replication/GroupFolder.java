@@ -1,11 +1,15 @@
 package org.posthouse.replication;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -20,6 +24,8 @@ import org.apache.ratis.util.SizeInBytes;
 public record GroupFolder(Path path, RaftGroupId id) {
     static final String MEMBER = "member";
     private static final String FORMAT = "posthouse-member 1";
+    private static final int DELETE_ATTEMPTS = 100;
+    private static final Duration DELETE_PAUSE = Duration.ofMillis(50);
 
     /// How far the folder came into being.
     enum State {
@@ -118,6 +124,21 @@ public record GroupFolder(Path path, RaftGroupId id) {
         storage.initialize();
         storage.close();
         Durable.syncFolders(path);
+    }
+
+    /// Durable on return. An abandoned snapshot may still write its files for a moment, so this retries.
+    void delete() throws IOException {
+        for (int attempt = 1; Files.exists(path); attempt++) {
+            try {
+                Durable.deleteTree(path);
+            } catch (DirectoryNotEmptyException | UncheckedIOException e) {
+                if (attempt >= DELETE_ATTEMPTS) {
+                    throw new IOException("cannot delete " + path, e);
+                }
+                LockSupport.parkNanos(DELETE_PAUSE.toNanos());
+            }
+        }
+        Durable.syncFolder(path.getParent());
     }
 
     /// Renames the folder to `<group>.quarantined-<n>`, with the lowest free n.

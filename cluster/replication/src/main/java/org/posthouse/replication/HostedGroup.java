@@ -194,7 +194,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     /// Closes server and replica. Blocks until done.
     void close() {
         lock.lock();
-        try {
+        try (Snapshots _ = snapshots) {
             if (!closed) {
                 closed = true;
                 stopServer();

@@ -250,11 +250,7 @@ public final class RatisHost implements ReplicationHost {
             hosted.close();
         }
         if (deleteFolder) {
-            Path folder = folder(group).path();
-            if (Files.exists(folder)) {
-                Durable.deleteTree(folder);
-                Durable.syncFolder(folder.getParent());
-            }
+            folder(group).delete();
         }
     }
 

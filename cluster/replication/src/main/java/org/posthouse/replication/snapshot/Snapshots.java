@@ -40,10 +40,11 @@ import org.slf4j.LoggerFactory;
 ///    manifest last, had been forced to disk.
 /// 2. The newest is never deleted. An older one is kept while another member reads it, and for a while after, because
 ///    that member then needs the log behind it.
+/// 3. After [#close] no snapshot is begun, completed or deleted: the folder may be another member's by then.
 ///
 /// An old snapshot's folder is recycled: it keeps the links that the newest has too, and becomes the next one. So a
 /// snapshot links and unlinks only the files that changed.
-public final class Snapshots {
+public final class Snapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
     /// Begins with `making-`, so that earlier releases delete such folders.
@@ -73,6 +74,7 @@ public final class Snapshots {
     private volatile LogEntryProto configuration;
     private volatile long newestBytes;
     private volatile Whole newest;
+    private volatile boolean closed;
     private volatile long newestAt = System.nanoTime();
 
     private Snapshots(GroupName group, Path folder, Duration sendHold) {
@@ -151,6 +153,7 @@ public final class Snapshots {
 
     /// Begins the next snapshot, to be passed to [#complete] or [#discard]. Takes no lock.
     public SnapshotBuilder builder() throws IOException {
+        checkOpen();
         Reusable reused = spare.getAndSet(null);
         if (reused == null) {
             reused = new Reusable(Files.createDirectory(scratch()), Set.of());
@@ -189,6 +192,7 @@ public final class Snapshots {
 
     /// A new empty folder for a checkpoint.
     public Path making(long attempt) throws IOException {
+        checkOpen();
         Path making = folder.resolve("making-" + attempt);
         Durable.deleteTree(making);
         return Files.createDirectory(making);
@@ -216,6 +220,7 @@ public final class Snapshots {
         Durable.write(files.folder().resolve(Manifest.NAME), manifest.encode());
         lock.lock();
         try {
+            checkOpen();
             if (newestIndex() > position.index()) {
                 Durable.deleteTree(files.folder());
                 return newest;
@@ -243,10 +248,30 @@ public final class Snapshots {
         Durable.syncFolder(folder);
     }
 
+    /// Waits for a snapshot that is being renamed or deleted.
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            closed = true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void checkOpen() throws IOException {
+        if (closed) {
+            throw new IOException("group " + group + " is closed");
+        }
+    }
+
     /// Deletes the snapshots that nobody needs.
     void cleanUp() throws IOException {
         lock.lock();
         try {
+            if (closed) {
+                return;
+            }
             expireSending();
             for (Whole old : List.copyOf(whole.values())) {
                 long index = old.position().index();

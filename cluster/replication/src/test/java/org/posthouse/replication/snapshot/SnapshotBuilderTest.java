@@ -1,6 +1,7 @@
 package org.posthouse.replication.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,18 @@ class SnapshotBuilderTest {
         assertThat(files.finish())
                 .extracting(CheckpointFile::crc32c)
                 .containsExactly(0, SnapshotFetch.crc32c(replaced));
+    }
+
+    @Test
+    void aSnapshotThatOutlivesItsGroupIsNotPublished() throws IOException {
+        Snapshots snapshots = open();
+        SnapshotBuilder late = snapshots.builder();
+        snapshots.close();
+
+        assertThatIOException().isThrownBy(() -> snapshots.complete(late, new Position(1, 5)));
+        assertThatIOException().isThrownBy(() -> snapshots.making(0));
+        assertThatIOException().isThrownBy(snapshots::builder);
+        assertThat(open().newest()).isEmpty();
     }
 
     @Test
