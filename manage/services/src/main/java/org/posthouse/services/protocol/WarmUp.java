@@ -68,8 +68,9 @@ public final class WarmUp {
             awaitTurn(() -> isHeir(setup, image.get()), Processors::busy, () -> LockSupport.parkNanos(PAUSE.toNanos()));
             long begun = System.nanoTime();
             try {
+                long owned = owned(setup, image.get());
                 checkPassword();
-                run(setup.folder().resolve(NAME));
+                run(setup.folder().resolve(NAME), () -> owned(setup, image.get()) > owned);
                 LOG.info("{} is warmed up, after {} ms", setup.name(), (System.nanoTime() - begun) / 1_000_000);
             } catch (IOException | RuntimeException e) {
                 LOG.warn("{} could not warm up: the first failover to it will take longer", setup.name(), e);
@@ -87,6 +88,12 @@ public final class WarmUp {
     private static boolean isHeir(NodeSetup setup, ClusterImage image) {
         return image.virtualServers().values().stream()
                 .anyMatch(server -> server.permission().heir().equals(Optional.of(setup.name())));
+    }
+
+    private static long owned(NodeSetup setup, ClusterImage image) {
+        return image.virtualServers().values().stream()
+                .filter(server -> server.permission().owner().equals(setup.name()))
+                .count();
     }
 
     /// That takes a second in a process that has never done it.
@@ -116,11 +123,16 @@ public final class WarmUp {
     /// @param folder for the mailbox; what is in it is deleted, before and after
     /// @throws IOException if it cannot be written to, or a session did not come to its end
     public static void run(Path folder) throws IOException {
+        run(folder, () -> false);
+    }
+
+    /// @param tookOver ends it early: a real failover needs the processor
+    static void run(Path folder, BooleanSupplier tookOver) throws IOException {
         inScratchStore(folder, login -> {
             LoginThrottle throttle = new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime);
             ImapServer server = new ImapServer(
                     new ImapSettings(NAME, true, ImapLimits.DEFAULT, _ -> 0, Sharing.UNCHECKED, throttle));
-            for (int i = 0; i < SESSIONS; i++) {
+            for (int i = 0; i < SESSIONS && !tookOver.getAsBoolean(); i++) {
                 session(server, login);
             }
         });

@@ -23,6 +23,14 @@ class WarmUpTest {
     }
 
     @Test
+    void aRealFailoverEndsIt() throws Exception {
+        AtomicInteger checks = new AtomicInteger();
+        WarmUp.run(dir.resolve("warm-up"), () -> checks.incrementAndGet() >= 2);
+        assertThat(checks).hasValue(2);
+        assertThat(dir).isEmptyDirectory();
+    }
+
+    @Test
     void onlyABusyNodeThatIsNoHeirWaitsAndNotForEver() {
         AtomicInteger pauses = new AtomicInteger();
         WarmUp.awaitTurn(() -> true, () -> true, pauses::incrementAndGet);
