@@ -38,6 +38,7 @@ public abstract class Campaign implements Callable<Integer> {
     public static final Duration SAFE_LIMIT = Duration.ofMinutes(3);
 
     private static final Duration FINISH_LIMIT = Duration.ofMinutes(10);
+    private static final int FAILURE_LINES = 5;
 
     @Spec
     private CommandSpec spec;
@@ -123,7 +124,13 @@ public abstract class Campaign implements Callable<Integer> {
         }
         return report.failures().isEmpty()
                 ? report.figures()
-                : report.failures().getFirst().lines().findFirst().orElse("");
+                : String.join(
+                        " | ",
+                        report.failures()
+                                .getFirst()
+                                .lines()
+                                .limit(FAILURE_LINES)
+                                .toList());
     }
 
     public final Random random() {

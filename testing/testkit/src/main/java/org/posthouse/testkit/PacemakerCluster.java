@@ -94,7 +94,9 @@ public final class PacemakerCluster extends RunningCluster {
                             "--dir",
                             cluster.operatorFolder().toString(),
                             "--domain",
-                            "example.org"));
+                            "example.org",
+                            "--replication-port=" + FreePorts.one(),
+                            "--link-port=" + FreePorts.one()));
             cluster.connect();
             return cluster;
         } catch (IOException e) {
@@ -140,6 +142,9 @@ public final class PacemakerCluster extends RunningCluster {
     ///
     /// @throws IOException with its output if the agent does not pass
     public String testAgent() throws IOException {
+        // It also runs the agent as the user nobody, who may have no access to the checkout.
+        Path agent = Files.copy(root.resolve("ocf/posthouse"), folder.resolve("posthouse"));
+        Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
         return tool(
                 Duration.ofMinutes(3),
                 List.of(
@@ -158,7 +163,7 @@ public final class PacemakerCluster extends RunningCluster {
                         "java_home=" + System.getProperty("java.home"),
                         "-o",
                         "log=" + folder.resolve("ocf-tester-server.log"),
-                        root.resolve("ocf/posthouse").toString()));
+                        agent.toString()));
     }
 
     /// What an action of the resource agent answers outside of any cluster.
