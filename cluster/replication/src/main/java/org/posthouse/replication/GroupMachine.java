@@ -2,11 +2,13 @@ package org.posthouse.replication;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -42,6 +44,9 @@ import org.slf4j.LoggerFactory;
 /// - A throw in apply closes the group; whoever closes it says so to [Events#closedByRatis].
 public final class GroupMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMachine.class);
+    /// Bounded, because a server that closes itself from one of its own pools waits for that pool.
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CLOSE_POLL = Duration.ofMillis(5);
 
     /// What the machine has others do. Called on Ratis' threads; must return at once.
     interface Events {
@@ -89,7 +94,7 @@ public final class GroupMachine extends BaseStateMachine {
     private volatile Consumer<Boolean> onApplied = _ -> {};
     private volatile Runnable onNotLeader = () -> {};
     private volatile boolean closing;
-    private boolean skipping; // of the thread that applies
+    private volatile boolean skipping; // set under applying
     private volatile Throwable failure;
     private final AtomicLong reloads = new AtomicLong();
     private long readyTerm = -1;
@@ -153,6 +158,25 @@ public final class GroupMachine extends BaseStateMachine {
     /// From now on a close is ours.
     void expectClose() {
         closing = true;
+    }
+
+    /// Frees replica and folder for their next user; call it after closing the server. That close returns at once if
+    /// Ratis was closing the server already, as it does for a removed member, while the log is still being applied.
+    void detach() {
+        applying.lock();
+        try {
+            skipping = true;
+        } finally {
+            applying.unlock();
+        }
+        long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        while (division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING) {
+            if (System.nanoTime() - deadline > 0) {
+                LOG.warn("{}: timed out waiting for Ratis to close {}", group, self);
+                return;
+            }
+            LockSupport.parkNanos(CLOSE_POLL.toNanos());
+        }
     }
 
     public boolean closeExpected() {
@@ -241,7 +265,7 @@ public final class GroupMachine extends BaseStateMachine {
             applying.lock();
             progress.enter(GroupProgress.Stage.APPLYING);
             try {
-                answer = replica.apply(position, content);
+                answer = skipping ? null : replica.apply(position, content);
             } catch (RuntimeException | Error e) {
                 LOG.error("{}: the replica cannot apply entry {}; the group stops here", group, position, e);
                 if (!skipsAfter(e)) {
@@ -284,7 +308,9 @@ public final class GroupMachine extends BaseStateMachine {
         if (!skipping && index > replica.applied().index()) {
             applying.lock();
             try {
-                replica.advance(position);
+                if (!skipping) {
+                    replica.advance(position);
+                }
             } catch (RuntimeException | Error e) {
                 if (!skipsAfter(e)) {
                     throw e;

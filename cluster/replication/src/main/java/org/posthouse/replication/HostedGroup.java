@@ -43,15 +43,6 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     private static final Duration SILENT_RECONNECT = Duration.ofSeconds(20);
     private static final Duration RETURNED_RECONNECT = Duration.ofMillis(200);
 
-    /// What a running server consists of.
-    private record Running(
-            RaftServer server,
-            RaftServer.Division division,
-            GroupMachine machine,
-            Proposer proposer,
-            Membership membership,
-            Succession succession) {}
-
     private final GroupName group;
     private final GroupFolder folder;
     private final GroupFolder.Identity identity;
@@ -66,7 +57,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     private Snapshots snapshots;
     private Keeper keeper;
-    private volatile Running running;
+    private volatile GroupServer running;
     private volatile String failure;
     private volatile boolean closed;
     /// Run before each flush of the log; tests let it hang.
@@ -171,7 +162,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
                     () -> snapshots.given() || retention.held(),
                     settings.limits());
             Succession succession = new Succession(group, self(), server, division, membership, settings.limits());
-            running = new Running(server, division, machine, proposer, membership, succession);
+            running = new GroupServer(server, division, machine, proposer, membership, succession);
             share.heard().onShorter(succession::succeedSilent);
         } catch (IOException | RuntimeException e) {
             machine.expectClose();
@@ -182,12 +173,13 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     }
 
     private void stopServer() throws IOException {
-        Running stopping = running;
+        GroupServer stopping = running;
         running = null;
         if (stopping != null) {
             stopping.machine().expectClose();
             rpc.unregister(folder.id(), stopping.server());
             logWriter.close(stopping.server(), stopping.division());
+            stopping.machine().detach();
         }
     }
 
@@ -245,7 +237,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     private void restart(GroupMachine of, String reason) {
         lock.lock();
         try {
-            Running now = running;
+            GroupServer now = running;
             if (closed || now == null || now.machine() != of) {
                 return;
             }
@@ -328,7 +320,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
             long wait = 0;
             lock.lock();
             try {
-                Running now = running;
+                GroupServer now = running;
                 if (closed || now == null || now.machine() != machine || failure != null) {
                     return;
                 }
@@ -409,7 +401,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     void tidy() {
         Keeper now = keeper;
-        Running leading = running;
+        GroupServer leading = running;
         if (now == null || leading == null || closed) {
             return;
         }
@@ -426,12 +418,12 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     /// Empty unless this member leads.
     List<Follower> followers() {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? List.of() : now.membership().followers();
     }
 
     void returned(String node) {
-        Running now = running;
+        GroupServer now = running;
         if (now != null && !closed) {
             now.membership().members().stream()
                     .map(Member::id)
@@ -447,7 +439,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     /// Whether this member hangs, and how. Takes no lock.
     public Optional<String> hangs(long now) {
-        Running watched = running;
+        GroupServer watched = running;
         return watched == null || closed
                 ? Optional.empty()
                 : progress.hangs(now, watched.division().getRaftLog().getFlushIndex(), settings.limits());
@@ -455,19 +447,19 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     /// Whether this member is the leader, ready or not. Takes no lock.
     public boolean leads() {
-        Running watched = running;
+        GroupServer watched = running;
         return watched != null && watched.division().getInfo().isLeader();
     }
 
     /// Who follows a leader that is lost; empty while this member is out of service. Takes no lock.
     public Optional<Succession> succession() {
-        return closed ? Optional.empty() : Optional.ofNullable(running).map(Running::succession);
+        return closed ? Optional.empty() : Optional.ofNullable(running).map(GroupServer::succession);
     }
 
     /// Gives leadership up and does not stand for election while it hangs. The only voter stands all the same: nobody
     /// else could.
     public void giveWay() {
-        Running now = running;
+        GroupServer now = running;
         if (now == null) {
             return;
         }
@@ -484,7 +476,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
     /// The end of [#giveWay]. A candidacy that was suppressed leaves Ratis waiting for another to be elected; if there
     /// is none the server is started anew.
     public void standAgain() {
-        Running now = running;
+        GroupServer now = running;
         if (now != null) {
             LOG.info("{}: {} is responsive again", group, self());
             now.membership().standForElection(true);
@@ -514,31 +506,31 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     @Override
     public CompletableFuture<byte[]> propose(byte[] entry) {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? unavailable() : now.proposer().propose(entry);
     }
 
     @Override
     public CompletableFuture<Void> confirmLeadership() {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? unavailable() : now.proposer().confirmLeadership();
     }
 
     @Override
     public CompletableFuture<Void> transfer(MemberId to, Duration deadline) {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? unavailable() : now.membership().transfer(to, deadline);
     }
 
     @Override
     public CompletableFuture<Void> stepDown() {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? unavailable() : now.membership().stepDown();
     }
 
     @Override
     public void ended(MemberId other) {
-        Running now = running;
+        GroupServer now = running;
         if (now != null && now.succession().succeeds(other)) {
             background("stand", () -> {
                 LOG.info("{}: the process of the leader {} has ended; {} stands for election", group, other, self());
@@ -549,13 +541,13 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     @Override
     public CompletableFuture<Void> change(List<Member> expected, List<Member> members) {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? unavailable() : now.membership().change(expected, members);
     }
 
     @Override
     public CompletableFuture<Position> snapshot() {
-        Running now = running;
+        GroupServer now = running;
         return now == null ? unavailable() : keeper.make();
     }
 
@@ -584,7 +576,7 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
 
     @Override
     public View view() {
-        Running now = running;
+        GroupServer now = running;
         Optional<String> why = Optional.ofNullable(failure);
         long snapshotIndex = snapshots.newestIndex();
         if (now == null || !now.division().getRaftLog().isOpened()) {

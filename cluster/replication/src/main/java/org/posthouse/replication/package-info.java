@@ -117,6 +117,7 @@
 ///   sent meanwhile send it forward again; [EntryReceiver] says at once what both surely have.
 /// - A listener that gets its vote may lock itself up for ever; [ListenerTimer] lets it go.
 /// - A server that is closed waits up to a second for the thread that writes its log; [LogWriter] ends that thread.
+/// - Closing a server that is closing itself does not wait for it; [GroupMachine#detach] does.
 /// - Entries are taken in by a chain of futures in which one failure fails all that follow; switched off
 ///   ([RatisProperties]).
 /// - Every member that is being added is first told to install a snapshot, even where the leader has the whole log.

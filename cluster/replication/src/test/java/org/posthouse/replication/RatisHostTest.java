@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.replication.ReplicationException.Kind;
@@ -66,6 +69,37 @@ class RatisHostTest {
             node.division().getStateMachine().leaderEvent().notifyNotLeader(List.of());
             assertThat(answer).isCompletedExceptionally();
             assertThat(((ReplicationException) answer.exceptionNow()).kind()).isEqualTo(Kind.UNKNOWN);
+        }
+    }
+
+    /// A member that was removed while away is closed by Ratis, and leaves to join again, both in mid-replay.
+    @Test
+    void leavingWaitsForAServerThatIsClosingItself() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder).formed(1)) {
+            Node node = cluster.leader();
+            var division = node.division();
+            node.ledger.replay = new CompletableFuture<>();
+            var _ = node.member.propose("late".getBytes(StandardCharsets.UTF_8));
+            Wait.until("the apply thread to stall", () -> node.ledger.blocked.getCount() == 0);
+            Thread.ofPlatform().start(division::close);
+            Wait.until("Ratis to close it", () -> !division.getInfo().isAlive());
+
+            var left = new FutureTask<>(() -> {
+                node.host.leave(TestCluster.GROUP, true);
+                return division.getInfo().getLifeCycleState();
+            });
+            Thread leaving = Thread.ofPlatform().start(left);
+            Wait.until(
+                    "it to wait or return",
+                    () -> left.isDone()
+                            || Arrays.stream(leaving.getStackTrace())
+                                    .map(StackTraceElement::getMethodName)
+                                    .toList()
+                                    .containsAll(List.of("detach", "parkNanos")));
+            node.ledger.replay.complete(null);
+
+            assertThat(left.get(30, TimeUnit.SECONDS)).isEqualTo(LifeCycle.State.CLOSED);
+            assertThat(node.ledger.copy()).isEmpty();
         }
     }
 
