@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.util.Base64;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.posthouse.testkit.RunningCluster;
 import org.posthouse.testkit.TlsClient;
 
@@ -17,15 +19,23 @@ import org.posthouse.testkit.TlsClient;
 final class DemoWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ANSWER_WITHIN_MILLIS = 90_000;
+    private static final Pattern SET_COOKIE = Pattern.compile("(?im)^Set-Cookie: ([^;]+)");
 
     private final int port;
     private final String user;
     private final String account;
+    private String cookie = ""; // the whole header line
 
     /// @param port of a front end's HTTPS on this machine
     DemoWriter(int port, String user) throws IOException {
         this.port = port;
         this.user = user;
+        String credentials = JSON.writeValueAsString(Map.of("address", user, "password", RunningCluster.PASSWORD));
+        Matcher session = SET_COOKIE.matcher(exchange("POST /mail/api/sign-in", credentials, () -> {}));
+        if (!session.find()) {
+            throw new IOException("signing in to the webmail set no cookie");
+        }
+        this.cookie = "Cookie: " + session.group(1) + "\r\n";
         this.account = request("GET /jmap/session", "", () -> {})
                 .at("/primaryAccounts/urn:ietf:params:jmap:mail")
                 .asText();
@@ -106,22 +116,26 @@ final class DemoWriter {
     }
 
     private JsonNode request(String line, String body, Runnable underWay) throws IOException {
-        String basic = Base64.getEncoder().encodeToString((user + ":" + RunningCluster.PASSWORD).getBytes(UTF_8));
+        String response = exchange(line, body, underWay);
+        return JSON.readTree(response.substring(response.indexOf("\r\n\r\n")));
+    }
+
+    private String exchange(String line, String body, Runnable underWay) throws IOException {
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), port)) {
             plain.setSoTimeout(ANSWER_WITHIN_MILLIS);
             plain.setTcpNoDelay(true);
             Socket socket = TlsClient.over(plain, "TLSv1.3").socket();
             socket.getOutputStream()
-                    .write((line + " HTTP/1.0\r\nAuthorization: Basic " + basic
-                                    + "\r\nContent-Type: application/json\r\nContent-Length: "
-                                    + body.getBytes(UTF_8).length + "\r\n\r\n" + body)
+                    .write((line + " HTTP/1.0\r\nSec-Fetch-Site: same-origin\r\n" + cookie
+                                    + "Content-Type: application/json\r\nContent-Length: " + body.getBytes(UTF_8).length
+                                    + "\r\n\r\n" + body)
                             .getBytes(UTF_8));
             underWay.run();
             String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
             if (!response.startsWith("HTTP/1.1 200")) {
                 throw new IOException("the webmail is answered: " + response);
             }
-            return JSON.readTree(response.substring(response.indexOf("\r\n\r\n")));
+            return response;
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         }
