@@ -62,7 +62,11 @@ public record ClusterImage(
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = OmitDefault.class)
         Registry registry) {
     /// The feature level that this release writes and reads.
-    public static final int FEATURE_LEVEL = 22;
+    public static final int FEATURE_LEVEL = 23;
+
+    /// From this level on a cluster heals after rolled-back disks and wrong clocks, nodes can change their addresses,
+    /// one virtual server can be recovered alone, and the CA can be replaced.
+    public static final int ACCIDENTS_LEVEL = 23;
 
     /// From this level on backups, restores, imports and the queue use their faster forms.
     public static final int THROUGHPUT_LEVEL = 22;
