@@ -11,7 +11,7 @@ public final class Meta {
     /// The same with [#level] at its end.
     static final int FORMAT_WITH_LEVEL = 4;
     /// The highest level that this release can apply by.
-    public static final int LEVEL = 11;
+    public static final int LEVEL = 12;
     /// From here on there is room for 250 keywords, those that no message has are free again, no mail is refused for
     /// one, names of mailboxes may have wildcards, and users begin with more than INBOX.
     public static final int LEVEL_OF_KEYWORDS = 2;
@@ -50,6 +50,9 @@ public final class Meta {
 
     /// From this level on, a new user is subscribed to the mailboxes that are made with INBOX.
     public static final int LEVEL_OF_SUBSCRIPTIONS = 11;
+
+    /// From this level on, the transport queue recognises a repeat for each recipient.
+    public static final int LEVEL_OF_QUEUED_RECIPIENTS = 12;
 
     /// Set in the stored level from [#LEVEL_OF_COMPRESSION] on. Earlier releases ignore an unknown level and discard an
     /// index of an unknown format, but fail to open one whose level overflows an int.
