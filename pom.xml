@@ -123,6 +123,8 @@
     <error-prone.version>2.45.0</error-prone.version>
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
+    <!-- When a JVM of tests counts as hanging. -->
+    <test.seconds>1200</test.seconds>
     <test.heap>-Xmx1g</test.heap>
     <!-- The first compiler alone halves the CPU time of tests. Those that compute get the second, and it inlines less. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -291,7 +293,7 @@
           <configuration>
             <!-- Forty short-lived JVMs would each verify the same libraries' bytecode. The processes of clusters do verify. -->
             <argLine>${test.heap} ${test.compiler} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
-            <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
             <!-- Else as the file system lists them, which differs from clone to clone. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -426,6 +428,30 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions><execution><id>default-test</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs the tests that the property names a second time, with all outside programs hidden. See .ci/run. -->
+    <profile>
+      <id>without-peers</id>
+      <activation><property><name>posthouse.without-peers</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>without-peers</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <test>${posthouse.without-peers}</test>
+                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                  <reportsDirectory>${project.build.directory}/without-peers-reports</reportsDirectory>
+                  <environmentVariables><POSTHOUSE_PEERS>hidden</POSTHOUSE_PEERS></environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

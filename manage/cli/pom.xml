@@ -90,5 +90,11 @@
       <activation><jdk>[25,)</jdk></activation>
       <properties><forkCount>3</forkCount></properties>
     </profile>
+    <!-- There, one JVM does the work of three. -->
+    <profile>
+      <id>serial-tests</id>
+      <activation><jdk>(,25)</jdk></activation>
+      <properties><test.seconds>3600</test.seconds></properties>
+    </profile>
   </profiles>
 </project>

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.jmap.Jmap;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 
 /// A client library that is not ours logs in with an app password, reads and sends.
@@ -22,7 +23,8 @@ class JmapJamTest {
 
     @Test
     void logsInReadsAndSends(@TempDir Path folder) throws IOException, InterruptedException {
-        assumeTrue(Files.exists(LIBRARY), "jmap-jam is not installed; .ci/run does that");
+        assumeTrue(Installed.node().isPresent(), "needs Node.js 20 or later");
+        assumeTrue(Installed.has(LIBRARY), "jmap-jam is not installed; .ci/run does that");
         WebFixture web = WebClient.WEB;
         String user = web.user();
         WebClient sender = WebClient.create();
@@ -35,7 +37,11 @@ class JmapJamTest {
         Path output = folder.resolve("output");
         String session = "http://127.0.0.1:" + web.uri("").getPort() + "/.well-known/jmap";
         Process node = new ProcessBuilder(
-                        "node", "src/test/resources/jmap-jam.mjs", LIBRARY.toString(), session, password)
+                        Installed.node().orElseThrow().toString(),
+                        "src/test/resources/jmap-jam.mjs",
+                        LIBRARY.toString(),
+                        session,
+                        password)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

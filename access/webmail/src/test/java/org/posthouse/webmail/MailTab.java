@@ -17,19 +17,17 @@ import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.ScreenshotCaret;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 
 /// A signed-in tab of webmail on the shared [WebFixture]. All tests share one Chromium, which reaches only this
 /// machine. Closing the tab fails the test if a script failed or broke the content policy.
 final class MailTab implements AutoCloseable {
     static final WebFixture FIXTURE = WebFixture.shared();
-    static final Path NODE = Path.of("/usr/bin/node");
-    private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     private static final String PICTURES = System.getProperty("posthouse.pictures");
     private static final long PATIENCE_MILLIS = Long.getLong("posthouse.browser.millis", Wait.PATIENCE.toMillis());
     private static final int DESK_WIDTH = 1280;
@@ -83,11 +81,20 @@ final class MailTab implements AutoCloseable {
         return tab;
     }
 
+    /// Skips the test if there is no browser. A set-up calls this before it changes the shared fixture.
+    static void assumeBrowser() {
+        assumeTrue(Installed.missingBrowser().isEmpty(), () -> Installed.missingBrowser()
+                .orElseThrow());
+    }
+
     private static synchronized Browser browser() {
-        assumeTrue(Files.isExecutable(CHROMIUM) && Files.isExecutable(NODE), "needs " + CHROMIUM + " and " + NODE);
+        assumeBrowser();
         if (browser == null) {
-            var environment =
-                    Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1", "PLAYWRIGHT_NODEJS_PATH", NODE.toString());
+            var environment = Map.of(
+                    "PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD",
+                    "1",
+                    "PLAYWRIGHT_NODEJS_PATH",
+                    Installed.node().orElseThrow().toString());
             Playwright playwright = Playwright.create(new Playwright.CreateOptions().setEnv(environment));
             Runtime.getRuntime().addShutdownHook(new Thread(playwright::close));
             PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE_MILLIS);
@@ -96,7 +103,7 @@ final class MailTab implements AutoCloseable {
             browser = playwright
                     .chromium()
                     .launch(new BrowserType.LaunchOptions()
-                            .setExecutablePath(CHROMIUM)
+                            .setExecutablePath(Installed.CHROMIUM)
                             .setArgs(arguments));
         }
         return browser;

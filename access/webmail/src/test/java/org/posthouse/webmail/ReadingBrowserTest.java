@@ -31,6 +31,7 @@ class ReadingBrowserTest {
 
     @BeforeAll
     static void open() throws IOException {
+        MailTab.assumeBrowser();
         for (String name : """
                 apple-split attached-message bcc-list cid-mixed files flowed mailto new-subject-1 new-subject-2 outlook
                 photo-unreferenced print-cut rtl signed-opaque stub-text-part wide-picture winmail""".split("\\s")) {

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.Wait;
 
 /// Runs the unit tests of the page's modules, in `src/test/js`.
 class ScriptUnitTest {
-    private static final Path NODE = Path.of("/usr/bin/node");
-
     @Test
     void allPass(@TempDir Path folder) throws IOException {
-        assumeTrue(Files.isExecutable(NODE), "needs " + NODE);
-        List<String> command = new ArrayList<>(List.of(NODE.toString(), "--test", "--test-reporter=tap"));
+        assumeTrue(Installed.node().isPresent(), "needs Node.js 20 or later");
+        List<String> command =
+                new ArrayList<>(List.of(Installed.node().orElseThrow().toString(), "--test", "--test-reporter=tap"));
         try (Stream<Path> files = Files.list(Path.of("src/test/js"))) {
             files.map(Path::toString).filter(name -> name.endsWith(".test.js")).forEach(command::add);
         }

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
@@ -73,16 +74,19 @@ class WritingBrowserTest {
         return SampleMessages.read(name, ANN.user()).replace("user2@example.org", BOB.user());
     }
 
-    private static Page start() throws IOException {
-        if (tab == null) {
-            FIXTURE.cluster.run(new Command.AddAlias(ALIAS, List.of(ANN.user())));
-            FIXTURE.cluster.run(new AddressingCommand.SetDisplayName(ANN.user(), "Ann Lee"));
-            FIXTURE.cluster.run(new AddressingCommand.SetDisplayName(BOB.user(), "Bob Zwölfer"));
-            for (String name : List.of("stub-text-part", "apple-split", "mailto", "bcc-list", "outlook")) {
-                FIXTURE.add(ANN.user(), input(name));
-            }
-            tab = MailTab.open(ANN.user());
+    @BeforeAll
+    static void open() throws IOException {
+        MailTab.assumeBrowser();
+        FIXTURE.cluster.run(new Command.AddAlias(ALIAS, List.of(ANN.user())));
+        FIXTURE.cluster.run(new AddressingCommand.SetDisplayName(ANN.user(), "Ann Lee"));
+        FIXTURE.cluster.run(new AddressingCommand.SetDisplayName(BOB.user(), "Bob Zwölfer"));
+        for (String name : List.of("stub-text-part", "apple-split", "mailto", "bcc-list", "outlook")) {
+            FIXTURE.add(ANN.user(), input(name));
         }
+        tab = MailTab.open(ANN.user());
+    }
+
+    private static Page start() {
         tab.page.evaluate("localStorage.setItem('posthouse.mail.undo', '0')");
         if (tab.page.locator(".composer, dialog").count() > 0) {
             tab.page.reload(); // an earlier test has failed

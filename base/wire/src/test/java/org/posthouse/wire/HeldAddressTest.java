@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 
 /// Addresses on real interfaces: two network namespaces, `here` and `there`, with a cable between them.
@@ -32,22 +33,16 @@ class HeldAddressTest {
 
     @BeforeEach
     void connect() throws IOException {
-        skipUnless(succeeds("ip", "netns", "add", HERE), "network namespaces cannot be made here (root, iproute2)");
+        assumeTrue(Installed.program("ip").isPresent(), "ip is not installed (Debian: iproute2)");
+        assumeTrue(Installed.program("arping").isPresent(), "arping is not installed (Debian: iputils-arping)");
+        assumeTrue(succeeds("ip", "netns", "add", HERE), "network namespaces cannot be made here; that takes root");
         made = true;
-        skipUnless(succeeds("arping", "-V"), "arping is not installed (Debian: iputils-arping)");
         must("ip", "netns", "add", THERE);
         must("ip", "-n", HERE, "link", "add", "ph0", "type", "veth", "peer", "name", "ph0", "netns", THERE);
         must("ip", "-n", HERE, "link", "set", "ph0", "up");
         must("ip", "-n", THERE, "link", "set", "ph0", "up");
         must("ip", "-n", HERE, "addr", "add", "192.0.2.1/24", "dev", "ph0");
         must("ip", "-n", THERE, "addr", "add", "192.0.2.2/24", "dev", "ph0");
-    }
-
-    private static void skipUnless(boolean holds, String reason) {
-        if (!holds) {
-            System.out.println("HeldAddressTest is skipped: " + reason);
-        }
-        assumeTrue(holds, reason);
     }
 
     @AfterEach

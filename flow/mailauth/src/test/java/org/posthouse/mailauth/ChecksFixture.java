@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,13 +15,13 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedNames;
 
 /// A name server, and the checks on it.
 abstract class ChecksFixture {
     static final DkimKey KEY = DkimKey.read("example.org", "s1", RsaKey.encoded());
-    private static final String PYTHON = "/usr/bin/python3";
 
     ScriptedNames names;
     final MailDns dns = new DnsClient(() -> List.of(names.address()), Duration.ofSeconds(10));
@@ -65,16 +63,16 @@ abstract class ChecksFixture {
 
     /// What a program prints; skips the test where its libraries are missing.
     static String python(String program, String first, String second) throws IOException, InterruptedException {
-        Assumptions.assumeTrue(Files.exists(Path.of(PYTHON)), "needs python3");
-        Process python = new ProcessBuilder(PYTHON, "-W", "ignore", "-", first, second)
+        Assumptions.assumeTrue(
+                Installed.hasPython("authheaders", "dkim", "nacl", "spf"),
+                "needs python3-authheaders, -dkim, -nacl and -spf");
+        Process python = new ProcessBuilder(Installed.PYTHON, "-W", "ignore", "-", first, second)
                 .redirectErrorStream(true)
                 .start();
         try (OutputStream in = python.getOutputStream()) {
             in.write(program.getBytes(UTF_8));
         }
         String printed = new String(python.getInputStream().readAllBytes(), UTF_8);
-        Assumptions.assumeFalse(
-                printed.contains("ModuleNotFoundError"), "needs python3-authheaders, -dkim, -nacl and -spf");
         assertThat(python.waitFor())
                 .as(printed.substring(Math.max(0, printed.length() - 1000)))
                 .isZero();

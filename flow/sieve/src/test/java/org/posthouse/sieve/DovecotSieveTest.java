@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.posthouse.testkit.Installed;
 
 /// Compares our actions with Dovecot's. `-Dposthouse.sieve.pairs=2000` runs more pairs, `-Dposthouse.seed` others.
 class DovecotSieveTest {
     private static DovecotSieve dovecot() throws IOException {
-        assumeTrue(Files.exists(DovecotSieve.PROGRAM), "sieve-test is not installed (Debian: dovecot-sieve)");
+        assumeTrue(Installed.has(DovecotSieve.PROGRAM), "sieve-test is not installed (Debian: dovecot-sieve)");
         return new DovecotSieve();
     }
 

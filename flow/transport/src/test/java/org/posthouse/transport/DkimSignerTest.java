@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.mail.Downgrade;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
+import org.posthouse.testkit.Installed;
 
 /// Signatures, by RFC 6376's own example and by another program's verdict.
 class DkimSignerTest {
     private static final DkimKey KEY = DkimKey.make("example.org", "s1");
     private static final DkimKey ED25519 = DkimKey.makeEd25519("example.org", "s2");
-    private static final String PYTHON = "/usr/bin/python3";
 
     private static String signed(String message) throws IOException {
         OutgoingText text = new OutgoingText(() -> new ByteArrayInputStream(message.getBytes(UTF_8)), content -> {
@@ -86,9 +86,7 @@ class DkimSignerTest {
         "letters, 'Gr\u00fc\u00dfe|'",
     })
     void anotherProgramFindsItRight(String subject, String body, @TempDir Path folder) throws Exception {
-        Assumptions.assumeTrue(
-                new ProcessBuilder(PYTHON, "-c", "import dkim, nacl").start().waitFor() == 0,
-                "needs python3-dkim and python3-nacl");
+        Assumptions.assumeTrue(Installed.hasPython("dkim", "nacl"), "needs python3-dkim and python3-nacl");
         Path message = folder.resolve("message");
         Files.writeString(
                 message,
@@ -103,7 +101,7 @@ class DkimSignerTest {
                     print(signed.verify(index, dnsfunc=lambda name, timeout=5: record.encode()))
                 """;
         Process python = new ProcessBuilder(
-                        PYTHON, "-c", program, message.toString(), KEY.published(), ED25519.published())
+                        Installed.PYTHON, "-c", program, message.toString(), KEY.published(), ED25519.published())
                 .redirectErrorStream(true)
                 .start();
         assertThat(new String(python.getInputStream().readAllBytes(), UTF_8)).isEqualTo("True\nTrue\n");

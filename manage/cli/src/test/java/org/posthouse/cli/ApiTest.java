@@ -39,6 +39,7 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.text.Reports;
 import org.posthouse.testkit.FreePorts;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.ServerTrust;
@@ -300,7 +301,7 @@ class ApiTest {
         assertThat(document.findValuesAsText("$ref"))
                 .allMatch(to -> document.at(to.substring(1)).isObject());
         assumeTrue(
-                Files.exists(OPENAPI_SCHEMA) && Files.exists(VALIDATOR),
+                Installed.has(OPENAPI_SCHEMA, VALIDATOR),
                 "skipped: openapi-specification or python3-jsonschema is not installed");
         Path file = Files.writeString(folder.resolve("openapi.json"), document.toString());
         Process validator = new ProcessBuilder(VALIDATOR.toString(), "-i", file.toString(), OPENAPI_SCHEMA.toString())

@@ -37,6 +37,7 @@ import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.Roundcube;
 import org.posthouse.testkit.ScramClient;
@@ -271,7 +272,7 @@ class ManageSieveTest {
 
     @Test
     void sieveConnect(@TempDir Path folder) throws Exception {
-        assumeTrue(Files.exists(Path.of("/usr/bin/sieve-connect")), "sieve-connect is not installed");
+        assumeTrue(Installed.has("/usr/bin/sieve-connect"), "sieve-connect is not installed");
         String script = "# Grüße\r\nkeep;\r\n";
         Files.writeString(folder.resolve("good"), script);
         Files.writeString(folder.resolve("bad"), "keep;\nfrob;\n");
@@ -314,7 +315,7 @@ class ManageSieveTest {
 
     @Test
     void roundcubesEditor(@TempDir Path folder) throws Exception {
-        assumeTrue(Roundcube.installed(), "Roundcube is not installed (Debian: roundcube-plugins, php-net-sieve)");
+        assumeTrue(Roundcube.missing().isEmpty(), () -> Roundcube.missing().orElseThrow());
         String user = user("dora");
         try (Roundcube roundcube = new Roundcube(
                         folder, base + 143, base + 190, cluster.authority().resolve("ca.pem"));

@@ -48,6 +48,7 @@ import org.posthouse.services.protocol.FeedTable;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.NntpClient;
 import org.posthouse.testkit.Pop3Client;
 import org.posthouse.testkit.Wait;
@@ -217,7 +218,7 @@ class Pop3Test {
     @ParameterizedTest
     @CsvSource({"fetchmail, fetchmail", "getmail, getmail", "mpop, mpop", "curl, curl", "poplib, python3"})
     void aRealClientGetsEachMessageOnce(String client, String program) throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin", program)), "skipped: " + program + " is not installed");
+        assumeTrue(Installed.has("/usr/bin/" + program), "skipped: " + program + " is not installed");
         String user = user(client);
         Path home = Files.createDirectory(folder.resolve(client));
         Path script = Path.of(getClass().getResource("/pop3-clients.sh").toURI());

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.Installed;
 
 /// What is made of a status, and the files for Prometheus and Grafana.
 final class MetricsTest {
@@ -81,9 +82,8 @@ final class MetricsTest {
     }
 
     private void promtool(String... arguments) throws Exception {
-        Optional<String> program = Stream.of("/usr/bin/promtool", "/opt/prometheus/usr/bin/promtool")
-                .filter(path -> Files.isExecutable(Path.of(path)))
-                .findFirst();
+        Optional<String> program = Installed.first("/usr/bin/promtool", "/opt/prometheus/usr/bin/promtool")
+                .map(Path::toString);
         assumeTrue(program.isPresent(), "promtool is not installed");
         Path input = Files.writeString(
                 folder.resolve("in"), StatusMetrics.of(status(), "").body());

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.testkit.Installed;
 
 class BackupFormatTest extends WithBackup {
     private static BackupRequest.Setup format(int number) {
@@ -22,8 +22,7 @@ class BackupFormatTest extends WithBackup {
     @Test
     void theManualsScriptReadsBothFormatsAndTheReleasedOneTheFirst() throws Exception {
         assumeTrue(
-                Stream.of("age", "jq", "zstd").allMatch(tool -> Files.isExecutable(Path.of("/usr/bin", tool))),
-                "needs the packages age, jq and zstd");
+                Installed.has("/usr/bin/age", "/usr/bin/jq", "/usr/bin/zstd"), "needs the packages age, jq and zstd");
         String script = Files.readString(Path.of("../../docs/backup-format.md")).split("```(sh)?", -1)[1];
         node.run(format(1));
         node.append(ANN, "INBOX", noise(300));

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
@@ -102,7 +103,7 @@ final class BackupBench implements Callable<Integer> {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         try {
             posthouse(folder, out);
-            if (noPeer || Dovecot.missing().isPresent() || Files.notExists(RESTIC)) {
+            if (noPeer || Dovecot.missing().isPresent() || !Installed.has(RESTIC)) {
                 out.println("  peer     skipped (it needs root, dovecot-imapd and restic)");
             } else {
                 restic(folder);

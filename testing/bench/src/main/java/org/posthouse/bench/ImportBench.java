@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.posthouse.testkit.Dovecot;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
@@ -188,7 +189,7 @@ final class ImportBench implements Callable<Integer> {
                 "",
                 (target, user) ->
                         doveadm(target, user, "mdbox:" + source.folder().resolve("mail/" + user)));
-        if (round > rounds - mbsyncRounds && Files.isExecutable(MBSYNC)) {
+        if (round > rounds - mbsyncRounds && Installed.has(MBSYNC)) {
             peer("mbsync, into Dovecot", "", (target, user) -> mbsync(source, target, user));
         }
     }

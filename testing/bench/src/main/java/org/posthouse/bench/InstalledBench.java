@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.posthouse.bench.TransportLoad.Result;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.NameDaemon;
 import org.posthouse.testkit.Postfix;
 import org.posthouse.testkit.RunningSample;
@@ -119,7 +120,7 @@ final class InstalledBench implements Callable<Integer> {
                 .or(Postfix::missingFilters)
                 .or(Dovecot::missing)
                 .or(SignedDns::missing)
-                .or(() -> noXapian || Files.exists(InstalledServer.Peer.XAPIAN)
+                .or(() -> noXapian || Installed.has(InstalledServer.Peer.XAPIAN)
                         ? Optional.empty()
                         : Optional.of("install dovecot-fts-xapian, or use --no-xapian"));
     }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.posthouse.mail.MailDate;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.MarkedMessage;
 
 /// Accounts as an old server has them, and what a client sees of an account, for comparing.
@@ -71,7 +72,7 @@ public final class OldMail {
         try (DirectoryStream<Path> versions = Files.newDirectoryStream(Path.of("/usr/lib"), "python3.*")) {
             for (Path version : versions) {
                 Path data = version.resolve("test/test_email/data");
-                if (Files.isDirectory(data)) {
+                if (Installed.has(data)) {
                     try (DirectoryStream<Path> files = Files.newDirectoryStream(data, "msg_*.txt")) {
                         for (Path file : files) {
                             samples.add(Files.readString(file, ISO_8859_1).replaceAll("\r?\n", "\r\n"));

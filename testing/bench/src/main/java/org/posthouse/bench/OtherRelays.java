@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.testkit.Dovecot;
+import org.posthouse.testkit.Installed;
 
 /// The relays that a front end is measured beside, as far as they are installed: each takes clients in TLS, with the
 /// front end's certificate, and brings them to the same node.
@@ -66,7 +67,7 @@ final class OtherRelays implements AutoCloseable {
     }
 
     private static Optional<String> missing(Path program, String packages) {
-        return Files.exists(program) ? Optional.empty() : Optional.of("is not installed (Debian: " + packages + ")");
+        return Installed.has(program) ? Optional.empty() : Optional.of("is not installed (Debian: " + packages + ")");
     }
 
     private boolean skipped(String name, Optional<String> reason) {

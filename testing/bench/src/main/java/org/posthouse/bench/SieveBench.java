@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.posthouse.testkit.Dovecot;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.SmtpClient.Protocol;
 import picocli.CommandLine.Command;
@@ -79,7 +80,7 @@ final class SieveBench implements Callable<Integer> {
         }
         out.printf("Posthouse bench sieve: %d rules, turns of %d s, %d of each%n", rules, seconds, rounds);
         out.print(Conditions.conditions(parent, Duration.ofSeconds(2)));
-        Optional<String> noPeer = Files.exists(Path.of("/usr/bin/sievec"))
+        Optional<String> noPeer = Installed.has("/usr/bin/sievec")
                 ? Dovecot.missing()
                 : Optional.of("Dovecot's Sieve is not installed (Debian: dovecot-sieve)");
         out.println("  peer     "

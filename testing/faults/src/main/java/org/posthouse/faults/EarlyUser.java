@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.mail.UidSet;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.RunningCluster;
 import org.posthouse.testkit.SingleMachine;
@@ -100,7 +101,7 @@ final class EarlyUser {
             imap.command("RENAME Projects Work");
             imap.command("DELETE Unwanted");
         }
-        if (Files.exists(MBSYNC)) {
+        if (Installed.has(MBSYNC)) {
             report.say("mbsync has %d", mbsync().size());
         }
     }
@@ -126,7 +127,7 @@ final class EarlyUser {
                                     .noneMatch(each -> each.name().equals("LIST")),
                     "the flag, the renaming and the deletions have stayed");
         }
-        if (Files.exists(MBSYNC)) {
+        if (Installed.has(MBSYNC)) {
             report.expect(mbsync().equals(expected.stream().sorted().toList()), "mbsync has each message once");
         }
     }

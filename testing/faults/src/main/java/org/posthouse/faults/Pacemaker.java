@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.bench.Table;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.PacemakerCluster;
 import org.posthouse.testkit.Processes;
 import picocli.CommandLine.Command;
@@ -127,7 +128,7 @@ final class Pacemaker extends Campaign {
         report().expect(
                         cluster.agent("start", List.of(binary, "fencing=node")) == OCF_ERR_CONFIGURED,
                         "the agent does not start without a folder");
-        if (!Files.isExecutable(TESTER) || !Files.isExecutable(LINT)) {
+        if (!Installed.has(TESTER, LINT)) {
             report().say("ocf-tester was not run: it takes the packages resource-agents and libxml2-utils");
             return;
         }

@@ -1,7 +1,6 @@
 package org.posthouse.faults;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +46,7 @@ final class Starve extends Campaign {
 
     @Override
     public Optional<String> missing() {
-        return Files.isExecutable(STRESS)
+        return Installed.has(STRESS)
                 ? super.missing()
                 : Optional.of("there is no stress-ng here (apt-get install stress-ng)");
     }

@@ -98,12 +98,17 @@ class CampaignsClusterTest {
     @Test
     @Order(4)
     void mailClientsThatPeopleUseFindWhatTheyExpect() throws IOException {
-        CAMPAIGNS.holds("clients", "--clients", "imaplib,imapfilter,mutt,fetchmail,mbsync", "--messages", "200");
+        String[] campaign = "clients --clients imaplib,imapfilter,mutt,fetchmail,mbsync --messages 200".split(" ");
+        Optional<String> missing = ShortForm.missing(campaign);
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
+        CAMPAIGNS.holds(campaign);
     }
 
     @Test
     @Order(4)
     void calendarClientsNeedOnlyTheServersAddress(@TempDir Path home) throws IOException {
+        Optional<String> missing = DavClientsTrial.missing();
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
         DavClientsTrial trial = new DavClientsTrial((RunningSample) CAMPAIGNS.cluster(), home);
         trial.vdirsyncer();
         trial.pythonCaldav();

@@ -1,13 +1,14 @@
 package org.posthouse.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.posthouse.testkit.DavTexts;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
 
@@ -15,15 +16,25 @@ import org.posthouse.testkit.RunningSample;
 record DavClientsTrial(RunningSample cluster, Path home) {
     private static final String USER = "user2@example.org";
     private static final String SCRIPTS = "src/test/resources/dav/";
+    private static final Path TSDAV = Path.of(System.getProperty("posthouse.root"), "target/tsdav");
+
+    /// Why the clients cannot run here; empty if they can.
+    static Optional<String> missing() {
+        if (Installed.program("vdirsyncer").isEmpty() || !Installed.hasPython("caldav")) {
+            return Optional.of("needs vdirsyncer and python3-caldav");
+        }
+        return Installed.node().isPresent() && Installed.has(TSDAV.resolve("node_modules/tsdav"))
+                ? Optional.empty()
+                : Optional.of("needs Node.js 20 or later, and tsdav, which .ci/run installs");
+    }
 
     private String authority() {
         return cluster.folder().resolve("ca/ca.pem").toString();
     }
 
     void pythonCaldav() throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/caldav")), "python3-caldav is not installed");
         run(
-                "/usr/bin/python3",
+                Installed.PYTHON,
                 SCRIPTS + "use_caldav.py",
                 cluster.https().toString(),
                 USER,
@@ -32,14 +43,17 @@ record DavClientsTrial(RunningSample cluster, Path home) {
     }
 
     void tsdav() throws IOException {
-        Path library = Path.of(System.getProperty("posthouse.root"), "target/tsdav");
-        assumeTrue(Files.exists(library.resolve("node_modules/tsdav")), "tsdav is not installed; .ci/run does that");
-        run("node", SCRIPTS + "use-tsdav.mjs", library + "/", cluster.https().toString(), USER, RunningSample.PASSWORD);
+        run(
+                Installed.node().orElseThrow().toString(),
+                SCRIPTS + "use-tsdav.mjs",
+                TSDAV + "/",
+                cluster.https().toString(),
+                USER,
+                RunningSample.PASSWORD);
     }
 
     /// Two devices: what one adds, edits or deletes reaches the other.
     void vdirsyncer() throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/bin/vdirsyncer")), "vdirsyncer is not installed");
         Files.writeString(
                 home.resolve("config"),
                 "[general]\nstatus_path = \"status\"\n" + pair("caldav", 1) + pair("caldav", 2) + pair("carddav", 1)

@@ -3,10 +3,8 @@ package org.posthouse.faults;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -17,6 +15,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.ResourceLockTarget;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.MachineCluster;
 import org.posthouse.testkit.RunningSample;
 
@@ -81,8 +80,6 @@ class MachinesClusterTest {
     private static void assumeAddressesCanMove() {
         Optional<String> missing = MachineCluster.missing();
         assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
-        assumeTrue(
-                Stream.of("/usr/bin/arping", "/usr/sbin/arping").map(Path::of).anyMatch(Files::isExecutable),
-                "arping is not installed (Debian: iputils-arping)");
+        assumeTrue(Installed.program("arping").isPresent(), "arping is not installed (Debian: iputils-arping)");
     }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.RunningSample;
 import org.posthouse.testkit.Wait;
 
@@ -66,7 +67,7 @@ class ManualClusterTest {
         try (RunningSample cluster = RunningSample.start(folder.resolve("data"), RunningSample.Layout.standard())) {
             InetSocketAddress smtp = cluster.smtp(1);
             for (String line : lines) {
-                boolean known = line.startsWith("./posthouse ") || Files.exists(Path.of("/usr/bin/swaks"));
+                boolean known = line.startsWith("./posthouse ") || Installed.has("/usr/bin/swaks");
                 if (known) {
                     type(
                             line,

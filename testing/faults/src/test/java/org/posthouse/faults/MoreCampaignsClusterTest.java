@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -58,6 +59,8 @@ class MoreCampaignsClusterTest {
     @MethodSource("campaigns")
     void holds(String campaign) throws IOException {
         assumeTrue(CHOICE.matches("true|\\d+"), "slow campaigns run with -Dposthouse.campaigns=true");
+        Optional<String> missing = ShortForm.missing(campaign.split(" "));
+        assumeTrue(missing.isEmpty(), () -> "skipped: " + missing.get());
         // The JMAP client trusts only the first cluster that it meets in a JVM, and `jmap` runs in this one.
         if (campaign.startsWith("moves ")) {
             ShortForm.forked(campaign.split(" "));

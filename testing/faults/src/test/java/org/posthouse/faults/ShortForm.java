@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.posthouse.faults.Campaign.Ground;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningCluster;
@@ -34,6 +35,17 @@ final class ShortForm implements AutoCloseable {
     ShortForm(Start start) {
         this.start = start;
         FaultsCommand.commandsInside();
+    }
+
+    /// Why the campaign cannot run here with these options; empty if it can.
+    static Optional<String> missing(String... arguments) {
+        Campaign campaign = FaultsCommand.commandLine()
+                .parseArgs(arguments)
+                .subcommand()
+                .commandSpec()
+                .commandLine()
+                .getCommand();
+        return campaign.missing();
     }
 
     /// The cluster.

@@ -25,7 +25,7 @@ public final class Cyrus implements AutoCloseable {
 
     /// Why no instance can be started here; empty if one can.
     public static Optional<String> missing() {
-        if (!Files.isExecutable(PROGRAMS.resolve("master")) || !Files.isExecutable(PROGRAMS.resolve("imapd"))) {
+        if (!Installed.has(PROGRAMS.resolve("master")) || !Installed.has(PROGRAMS.resolve("imapd"))) {
             return Optional.of("Cyrus is not unpacked to " + ROOT + " (Debian: cyrus-common, cyrus-imapd)");
         }
         return System.getProperty("user.name").equals("root")
@@ -34,7 +34,7 @@ public final class Cyrus implements AutoCloseable {
     }
 
     public static Optional<String> missingDav() {
-        return Files.isExecutable(PROGRAMS.resolve("httpd"))
+        return Installed.has(PROGRAMS.resolve("httpd"))
                 ? missing()
                 : Optional.of("cyrus-caldav is not unpacked to " + ROOT);
     }

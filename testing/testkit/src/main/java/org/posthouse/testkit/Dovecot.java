@@ -49,11 +49,11 @@ public final class Dovecot implements AutoCloseable {
 
     /// Why no instance can be started here; empty if one can.
     public static Optional<String> missing() {
-        if (!Files.isExecutable(PROGRAM)) {
+        if (!Installed.has(PROGRAM)) {
             return Optional.of("Dovecot is not installed (Debian: dovecot-imapd, dovecot-lmtpd)");
         }
         for (Path module : MODULES) {
-            if (!Files.isExecutable(module)) {
+            if (!Installed.has(module)) {
                 return Optional.of("Dovecot's " + module.getFileName() + " is not installed (Debian: dovecot-"
                         + module.getFileName() + "d)");
             }
@@ -65,14 +65,14 @@ public final class Dovecot implements AutoCloseable {
 
     /// The same for one with POP3.
     public static Optional<String> missingPop3() {
-        return Files.isExecutable(Path.of("/usr/lib/dovecot/pop3"))
+        return Installed.has("/usr/lib/dovecot/pop3")
                 ? missing()
                 : Optional.of("Dovecot's pop3 is not installed (Debian: dovecot-pop3d)");
     }
 
     /// The same for one with ManageSieve.
     public static Optional<String> missingManageSieve() {
-        return Files.isExecutable(Path.of("/usr/lib/dovecot/managesieve"))
+        return Installed.has("/usr/lib/dovecot/managesieve")
                 ? missing()
                 : Optional.of("Dovecot's ManageSieve is not installed (Debian: dovecot-managesieved)");
     }

@@ -51,8 +51,11 @@ public final class Host implements AutoCloseable {
         if (!System.getProperty("user.name").equals("root")) {
             return Optional.of("other servers are started here as root only");
         }
+        if (Installed.program("ss").isEmpty()) {
+            return Optional.of("there is no ss (Debian: iproute2, " + packages + ")");
+        }
         return Stream.of(files)
-                .filter(file -> Files.notExists(Path.of(file)))
+                .filter(file -> !Installed.has(file))
                 .findFirst()
                 .map(file -> "there is no " + file + " (Debian: " + packages + ")");
     }

@@ -23,7 +23,7 @@ public final class Inn implements AutoCloseable {
 
     /// Installed, or unpacked by `.ci/run`.
     private static final Path HOME =
-            Path.of(Files.exists(Path.of("/usr/lib/news/bin/innd")) ? "/" : "/opt/inn2", "usr/lib/news");
+            Path.of(Installed.has("/usr/lib/news/bin/innd") ? "/" : "/opt/inn2", "usr/lib/news");
 
     private static final Path PROGRAMS = HOME.resolve("bin");
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -58,7 +58,7 @@ public final class Inn implements AutoCloseable {
 
     /// Why no instance can be started here; empty if one can.
     public static Optional<String> missing() {
-        if (!Files.isExecutable(PROGRAMS.resolve("innd"))) {
+        if (!Installed.has(PROGRAMS.resolve("innd"))) {
             return Optional.of("INN is not installed (Debian: inn2; .ci/run unpacks it)");
         }
         return System.getProperty("user.name").equals("root")

@@ -31,6 +31,9 @@ final class LoopDisk implements AutoCloseable {
     ///
     /// @param in folder for what is tried
     static Optional<String> missing(Path in) throws IOException {
+        if (Installed.program("fsfreeze").isEmpty()) {
+            return Optional.of("no disk that can be made to hang: fsfreeze is not on the PATH (Debian: util-linux)");
+        }
         Path image = in.resolve("probe-" + ProcessHandle.current().pid() + ".image");
         Path folder = Files.createTempDirectory(in, "probe");
         try (LoopDisk disk = mounted(image, folder, MachineSize.SMALL.diskBytes())) {

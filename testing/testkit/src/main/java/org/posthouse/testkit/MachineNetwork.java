@@ -143,7 +143,8 @@ final class MachineNetwork {
     }
 
     static String ip(String... arguments) throws IOException {
-        List<String> line = new ArrayList<>(List.of("ip"));
+        Path ip = Installed.program("ip").orElseThrow(() -> new IOException("ip is not installed"));
+        List<String> line = new ArrayList<>(List.of(ip.toString()));
         line.addAll(List.of(arguments));
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// A MinIO server on loopback, with its data in a given folder.
 public final class Minio implements AutoCloseable {
@@ -22,10 +21,7 @@ public final class Minio implements AutoCloseable {
     }
 
     private static Optional<Path> program() {
-        return Stream.of(("/opt/minio/bin:" + System.getenv("PATH")).split(":"))
-                .map(each -> Path.of(each, "minio"))
-                .filter(Files::isExecutable)
-                .findFirst();
+        return Installed.first("/opt/minio/bin/minio").or(() -> Installed.program("minio"));
     }
 
     /// Why it cannot run here; empty if it can.

@@ -18,7 +18,7 @@ record OwnClock(Path file) {
     private static Optional<Path> library() {
         return Stream.of("lib/x86_64-linux-gnu", "lib/aarch64-linux-gnu", "lib64", "lib", "local/lib")
                 .map(folder -> Path.of("/usr", folder, "faketime", "libfaketimeMT.so.1"))
-                .filter(Files::exists)
+                .filter(Installed::has)
                 .findFirst();
     }
 

@@ -67,9 +67,8 @@ public final class PacemakerCluster extends RunningCluster {
         if (machines.isPresent()) {
             return machines;
         }
-        List<String> lacking = NEEDED.stream()
-                .filter(file -> !Files.isExecutable(Path.of(file)))
-                .toList();
+        List<String> lacking =
+                NEEDED.stream().filter(file -> !Installed.has(file)).toList();
         return lacking.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Pacemaker is not installed: " + String.join(", ", lacking) + " (apt-get install"

@@ -41,9 +41,7 @@ public final class Pebble implements AutoCloseable {
 
     /// Why it cannot run here; empty if it can.
     public static Optional<String> missing() {
-        return Files.isExecutable(Path.of(PROGRAM))
-                ? Optional.empty()
-                : Optional.of("the package pebble is not installed");
+        return Installed.has(PROGRAM) ? Optional.empty() : Optional.of("the package pebble is not installed");
     }
 
     /// The URL of its directory, once it listens.

@@ -30,7 +30,8 @@ public final class Processes {
     ///
     /// @throws IOException if there is no such process, or the signal may not be sent
     public static void signal(long pid, String name) throws IOException {
-        Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid))
+        // The shell's own kill, because a minimal system has no such program.
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid)
                 .redirectErrorStream(true)
                 .start();
         String output = new String(kill.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -15,7 +15,7 @@ public final class Radicale implements AutoCloseable {
 
     /// Why no instance can be started here; empty if one can.
     public static Optional<String> missing() {
-        return Files.exists(Path.of("/usr/lib/python3/dist-packages/radicale"))
+        return Installed.has("/usr/lib/python3/dist-packages/radicale")
                 ? Optional.empty()
                 : Optional.of("Radicale is not installed (Debian: python3-radicale)");
     }

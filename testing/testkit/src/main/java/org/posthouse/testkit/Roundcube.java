@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,10 +34,14 @@ public final class Roundcube implements AutoCloseable {
             .build();
     private String token = "";
 
-    public static boolean installed() {
-        return Stream.of("plugins/managesieve", "/usr/bin/php", "/usr/share/php/Net/Sieve.php")
+    /// Why it cannot run here; empty if it can.
+    public static Optional<String> missing() {
+        boolean installed = Stream.of("plugins/managesieve", "/usr/bin/php", "/usr/share/php/Net/Sieve.php")
                 .map(HOME::resolve)
-                .allMatch(Files::exists);
+                .allMatch(Installed::has);
+        return installed
+                ? Optional.empty()
+                : Optional.of("Roundcube is not installed (Debian: roundcube-plugins, php-net-sieve)");
     }
 
     /// Both ports are on loopback, with STARTTLS and a certificate from `authority`.

@@ -28,6 +28,9 @@ public final class SmallDisk implements AutoCloseable {
 
     /// Why none can be made here; empty if one can.
     public static Optional<String> missing(Path in) {
+        if (Installed.program("unshare").isEmpty()) {
+            return Optional.of("no small disk: unshare is not installed (Debian: util-linux)");
+        }
         try (SmallDisk disk = mounted(in, 1)) {
             Files.writeString(disk.folder().resolve("probe"), "x");
             return Optional.empty();

@@ -4,7 +4,7 @@
 ///   refusal ([RefusedException]) from silence: after a refusal a message is not there, after silence it may be.
 /// - Clusters of real processes: [RunningCluster] and its kinds. [Processes] signals and measures them.
 /// - Other people's servers, thrown away afterwards: [Dovecot], [Postfix], [Exim], [Inn], [ScanDaemon], [Pebble],
-///   [SignedDns].
+///   [SignedDns]. Only [Installed] looks for them, and for every other outside program.
 /// - Fakes: [ScriptedServer], [ScriptedNames]; disks that fill up or hang: [SmallDisk], [LoopDisk].
 /// - For writing tests: [Transcript] (lines sent and expected), [MarkedMessage] (a message that shows damage), [Steps]
 ///   (how work grows with its input), [Wait] (instead of a sleep).

@@ -7,13 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.posthouse.testkit.Installed;
 
 class SystemdNotifyTest {
-    private static final String PYTHON = "/usr/bin/python3";
     private static final String RECEIVER = """
             import socket, sys
             s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -27,8 +25,8 @@ class SystemdNotifyTest {
 
     @Test
     void theStateArrivesAsOneDatagram() throws IOException {
-        assumeTrue(Files.isExecutable(Path.of(PYTHON)), "python3 is not installed");
-        Process receiver = new ProcessBuilder(PYTHON, "-c", RECEIVER, socket).start();
+        assumeTrue(Installed.hasPython(), "python3 is not installed");
+        Process receiver = new ProcessBuilder(Installed.PYTHON, "-c", RECEIVER, socket).start();
         try (BufferedReader said = receiver.inputReader(StandardCharsets.UTF_8)) {
             assertThat(said.readLine()).isEqualTo("bound");
             SystemdNotify.send(socket, "READY=1");

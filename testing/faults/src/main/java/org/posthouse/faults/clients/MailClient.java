@@ -1,12 +1,10 @@
 package org.posthouse.faults.clients;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.posthouse.testkit.Installed;
 
 /// A mail client that others wrote, driven by a script on an account of its own.
 interface MailClient {
@@ -36,13 +34,8 @@ interface MailClient {
     /// Why this client cannot be used here; empty if it can.
     default Optional<String> missing() {
         return programs().entrySet().stream()
-                .filter(program -> !onPath(program.getKey()))
+                .filter(program -> Installed.program(program.getKey()).isEmpty())
                 .map(program -> "no " + program.getKey() + " (Debian: " + program.getValue() + ")")
                 .findFirst();
-    }
-
-    private static boolean onPath(String program) {
-        return Arrays.stream(System.getenv("PATH").split(":"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
     }
 }

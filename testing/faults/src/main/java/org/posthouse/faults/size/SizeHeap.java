@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 
 /// The largest live heap of the processes that took the fill. A class histogram begins with a full collection.
@@ -15,7 +16,7 @@ final class SizeHeap {
     private SizeHeap() {}
 
     static void measure(SizeCluster cluster, SizeResults.Column column) throws IOException {
-        if (!Files.isExecutable(JCMD)) {
+        if (!Installed.has(JCMD)) {
             cluster.report.say("live heap skipped: there is no %s", JCMD);
             return;
         }

@@ -15,6 +15,7 @@ import org.posthouse.faults.Campaign;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RefusedException;
 import org.posthouse.testkit.RunningSample;
@@ -37,8 +38,6 @@ public final class ConsoleCampaign extends Campaign {
 
     private static final String ADMIN = "olivia@example.org";
     private static final String SUBJECT = "=cmd() " + MARKUP + " jackpot";
-    static final Path CHROMIUM = Path.of("/usr/bin/chromium");
-    static final Path NODE = Path.of("/usr/bin/node");
 
     /// Pages that no menu leads to.
     private static final List<String> INNER_PAGES = List.of(
@@ -90,20 +89,7 @@ public final class ConsoleCampaign extends Campaign {
         if (ConsoleCampaign.class.getResource("/axe.min.js") == null) {
             return Optional.of("packages lack Playwright and axe-core; run this in a checkout");
         }
-        return Files.isExecutable(CHROMIUM) && nodeIsRecent()
-                ? super.missing()
-                : Optional.of("needs " + CHROMIUM + ", and Node.js 20 or later as " + NODE);
-    }
-
-    private static boolean nodeIsRecent() {
-        try {
-            Process node = new ProcessBuilder(
-                            NODE.toString(), "-e", "process.exit(+(parseInt(process.versions.node) < 20))")
-                    .start();
-            return Processes.ended(node, SAFE_LIMIT) && node.exitValue() == 0;
-        } catch (IOException _) {
-            return false;
-        }
+        return Installed.missingBrowser().or(super::missing);
     }
 
     @Override
@@ -126,7 +112,7 @@ public final class ConsoleCampaign extends Campaign {
                 .getFirst()
                 .ports()
                 .get("https");
-        Chromium.run(CHROMIUM, NODE, "https://127.0.0.1:" + port, this::browse);
+        Chromium.run(Installed.CHROMIUM, Installed.node().orElseThrow(), "https://127.0.0.1:" + port, this::browse);
         // Other campaigns may follow on this cluster.
         awaitSafe(cluster);
         command("scan rule remove words");

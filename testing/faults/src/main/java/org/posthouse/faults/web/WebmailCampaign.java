@@ -5,7 +5,6 @@ import static org.posthouse.faults.SampleMailbox.PUBLIC_FOLDER;
 import static org.posthouse.faults.SampleMailbox.USER;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.posthouse.faults.SampleMailbox;
 import org.posthouse.faults.web.Chromium.Look;
 import org.posthouse.testkit.ClusterStatus;
 import org.posthouse.testkit.ImapClient;
+import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.RunningSample;
 import picocli.CommandLine.Command;
@@ -92,7 +92,7 @@ public final class WebmailCampaign extends Campaign {
 
     @Override
     public Optional<String> missing() {
-        return Files.isExecutable(FIREFOX) ? new ConsoleCampaign().missing() : Optional.of("needs " + FIREFOX);
+        return Installed.has(FIREFOX) ? new ConsoleCampaign().missing() : Optional.of("needs " + FIREFOX);
     }
 
     @Override
@@ -119,9 +119,9 @@ public final class WebmailCampaign extends Campaign {
                 .ports()
                 .get("https");
         String site = "https://127.0.0.1:" + port;
-        Chromium.run(ConsoleCampaign.CHROMIUM, ConsoleCampaign.NODE, site, this::browse);
+        Chromium.run(Installed.CHROMIUM, Installed.node().orElseThrow(), site, this::browse);
         if (!onlySharing && !onlyWriting && !onlyReading) {
-            Chromium.runFirefox(FIREFOX, ConsoleCampaign.NODE, site, this::browseInFirefox);
+            Chromium.runFirefox(FIREFOX, Installed.node().orElseThrow(), site, this::browseInFirefox);
         }
         // Other campaigns may follow on this cluster.
         for (String user : USERS) {
