@@ -210,15 +210,21 @@ public abstract class Campaign implements Callable<Integer> {
     }
 
     private void end() throws IOException {
-        boolean left = keep || !report.failures().isEmpty();
         for (RunningCluster cluster : clusters) {
-            if (left) {
-                cluster.keep();
-                report.print("The cluster's folder is left for inspection: " + cluster.folder() + "\n");
-            }
-            cluster.close();
+            end(cluster, !report.failures().isEmpty());
         }
-        clusters.clear();
+    }
+
+    /// Ends one of the campaign's clusters. Its folder is left if something failed on it.
+    public final void end(RunningCluster cluster, boolean failed) throws IOException {
+        if (!clusters.remove(cluster)) {
+            return;
+        }
+        if (keep || failed) {
+            cluster.keep();
+            report.print("The cluster's folder is left for inspection: " + cluster.folder() + "\n");
+        }
+        cluster.close();
     }
 
     /// Starts a cluster that ends with the campaign, in a folder of its own; or gives that on which it is to work.

@@ -2,6 +2,7 @@ package org.posthouse.faults;
 
 import org.posthouse.cli.Main;
 import org.posthouse.faults.abuse.BadInput;
+import org.posthouse.faults.accidents.AccidentsCampaign;
 import org.posthouse.faults.clients.KeptClients;
 import org.posthouse.faults.clients.RealClients;
 import org.posthouse.faults.dav.DavCampaign;
@@ -68,6 +69,7 @@ import picocli.CommandLine.Spec;
             SickDisks.class,
             CatchUpCampaign.class,
             Machines.class,
+            AccidentsCampaign.class,
             Soak.class,
             CheckHistory.class,
             Logins.class,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Compares what a server answered with what is there in the end. Each message carries an id of its own; its
 /// outcome is noted when its answer came, or when it became clear that none would come.
@@ -77,7 +78,7 @@ public final class Ledger {
         }
     }
 
-    private record Sent(List<String> mailboxes, Outcome outcome) {}
+    private record Sent(List<String> mailboxes, Outcome outcome, long notedNanos) {}
 
     private final Map<String, Sent> sent = new ConcurrentHashMap<>();
 
@@ -90,9 +91,28 @@ public final class Ledger {
 
     /// The same for one that was sent to several mailboxes.
     public void note(String id, List<String> mailboxes, Outcome outcome) {
-        if (sent.putIfAbsent(id, new Sent(List.copyOf(mailboxes), outcome)) != null) {
+        if (sent.putIfAbsent(id, new Sent(List.copyOf(mailboxes), outcome, System.nanoTime())) != null) {
             throw new IllegalStateException("message " + id + " has an outcome already");
         }
+    }
+
+    /// Lets the messages be missing that were acknowledged between these times, for these mailboxes alone. They must
+    /// still not be there twice.
+    ///
+    /// @return how many those are
+    public int excuse(long fromNanos, long toNanos, Predicate<String> mailboxes) {
+        int count = 0;
+        for (Map.Entry<String, Sent> entry : sent.entrySet()) {
+            Sent message = entry.getValue();
+            if (message.outcome() == Outcome.ACKNOWLEDGED
+                    && message.notedNanos() - fromNanos >= 0
+                    && message.notedNanos() - toNanos <= 0
+                    && message.mailboxes().stream().allMatch(mailboxes)) {
+                entry.setValue(new Sent(message.mailboxes(), Outcome.UNKNOWN, message.notedNanos()));
+                count++;
+            }
+        }
+        return count;
     }
 
     /// How many messages ended so up to now.

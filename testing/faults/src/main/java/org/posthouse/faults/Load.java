@@ -39,13 +39,13 @@ public final class Load implements AutoCloseable {
     ///
     /// @param connect until it has been greeted
     /// @param answer for each answer
-    record Patience(Duration connect, Duration answer) {}
+    public record Patience(Duration connect, Duration answer) {}
 
     /// An answered 250.
     ///
     /// @param sentNanos when the final dot had been sent
     /// @param latencyNanos from MAIL to the answer
-    record Acknowledgement(String virtualServer, long sentNanos, long answeredNanos, long latencyNanos) {}
+    public record Acknowledgement(String virtualServer, long sentNanos, long answeredNanos, long latencyNanos) {}
 
     private final Ledger ledger;
     private final List<InetSocketAddress> doors;
@@ -90,7 +90,7 @@ public final class Load implements AutoCloseable {
     }
 
     /// Starts sending to a server that may vanish without a word, as no front end stands in between.
-    static Load start(RunningCluster cluster, Ledger ledger, Pace pace, Patience patience, long seed)
+    public static Load start(RunningCluster cluster, Ledger ledger, Pace pace, Patience patience, long seed)
             throws IOException {
         return start(ledger, cluster.smtpDoors(), cluster.users(), pace, patience, seed);
     }
@@ -245,7 +245,7 @@ public final class Load implements AutoCloseable {
     }
 
     /// The same of some virtual servers.
-    long longestGapNanos(long since, Predicate<String> virtualServers) {
+    public long longestGapNanos(long since, Predicate<String> virtualServers) {
         long now = System.nanoTime();
         List<Long> answered = new ArrayList<>(between(since, now).stream()
                 .filter(each -> virtualServers.test(each.virtualServer()))

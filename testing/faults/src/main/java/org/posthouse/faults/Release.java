@@ -71,6 +71,7 @@ final class Release implements Callable<Integer> {
             "sick-disks",
             "catch-up",
             "machines --minutes 60 --strict",
+            "accidents",
             "logins",
             "idle",
             "clients",

@@ -44,6 +44,7 @@ class MoreCampaignsClusterTest {
             "rules --rounds 2",
             "leaving --small --rounds 3 --ways KILL,MOVE,DRAIN",
             "machines --minutes 0 --seconds 4 --certificate-seconds 90",
+            "accidents --some 1",
             "logins --users 100",
             "soak --minutes 0 --memory-every 1");
 

@@ -35,12 +35,12 @@ public final class MachineCluster extends RunningCluster {
     private static final int USERS_EACH = 2;
     private final int nodes;
     private final int virtualServers;
-    private final MachineNetwork network;
+    final MachineNetwork network;
     private final int frontEndsHere;
     private final Set<Own> own;
     private final MachineSize size;
     private final Map<String, LoopDisk> disks = new TreeMap<>();
-    private final Map<String, ProcessHandle> running = new ConcurrentSkipListMap<>();
+    final Map<String, ProcessHandle> running = new ConcurrentSkipListMap<>();
     private final Map<String, String> javaOptions = new TreeMap<>();
     private final List<Host> hosts = new ArrayList<>();
     private final List<Door> doors = new ArrayList<>();
@@ -57,9 +57,7 @@ public final class MachineCluster extends RunningCluster {
         /// For [#setClock].
         CLOCK;
 
-        /// Why machines cannot have it here; empty if they can.
-        ///
-        /// @param in folder for what is tried
+        /// Why machines cannot have it in this folder; empty if they can.
         public Optional<String> missing(Path in) {
             try {
                 return this == DISK ? LoopDisk.missing(in) : OwnClock.missing();
@@ -98,9 +96,7 @@ public final class MachineCluster extends RunningCluster {
         }
     }
 
-    /// Why none with disks of their own can be started here; empty if one can.
-    ///
-    /// @param in folder for what is tried
+    /// Why none with disks of their own can be started in this folder; empty if one can.
     public static Optional<String> missingDisks(Path in) throws IOException {
         Optional<String> missing = missing();
         return missing.isPresent() ? missing : LoopDisk.missing(in);
@@ -123,8 +119,6 @@ public final class MachineCluster extends RunningCluster {
     }
 
     /// Makes and starts one with one virtual server and no front end yet: see [#addFrontEnd]. One node will do.
-    ///
-    /// @param folder is made, or must be empty
     public static MachineCluster startWithoutFrontEnds(Path folder, int nodes) throws IOException {
         return startWithoutFrontEnds(folder, nodes, 1, Set.of());
     }
@@ -349,7 +343,7 @@ public final class MachineCluster extends RunningCluster {
     }
 
     /// Starts a command that goes on running; its output goes to `NAME.log` in the cluster's folder.
-    private void start(String name, List<String> before, List<String> arguments) throws IOException {
+    Process start(String name, List<String> before, List<String> arguments) throws IOException {
         // In a session of its own, as under a service manager: Linux shares the processor out by session first.
         List<String> line = new ArrayList<>(List.of("setsid"));
         line.addAll(before);
@@ -371,7 +365,9 @@ public final class MachineCluster extends RunningCluster {
         Path libraries = Files.createDirectories(folder.resolve(name + ".lib"));
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
         upgradeTo.ifPresent(launcher -> builder.environment().put("POSTHOUSE_INSTALLED", launcher));
-        running.put(name, builder.start().toHandle());
+        Process process = builder.start();
+        running.put(name, process.toHandle());
+        return process;
     }
 
     // ---- what is done to machines
@@ -381,19 +377,24 @@ public final class MachineCluster extends RunningCluster {
         javaOptions.put(machine, options);
     }
 
-    /// Starts a node that does not run.
     public void startNode(String node) throws IOException {
         startOn(node, List.of("node", "run", "--dir", machine(node).toString()));
     }
 
-    private void startOn(String machine, List<String> arguments) throws IOException {
-        // Each of these programs becomes the next one, so the process is the node's own.
+    void startOn(String machine, List<String> arguments) throws IOException {
+        if (own.contains(Own.CLOCK)) {
+            Optional.ofNullable(running.get(machine)).ifPresent(OwnClock::cleanUpAfter);
+        }
+        start(machine, enter(machine), arguments);
+    }
+
+    /// What a command begins with to run on a machine. Each program becomes the next, so the process id stays.
+    List<String> enter(String machine) throws IOException {
         List<String> before = new ArrayList<>(network.has(machine) ? network.enter(machine) : List.of());
         if (own.contains(Own.CLOCK)) {
             before.addAll(clock(machine).enter());
-            Optional.ofNullable(running.get(machine)).ifPresent(OwnClock::cleanUpAfter);
         }
-        start(machine, before, arguments);
+        return before;
     }
 
     /// Within a second its time of day is so far ahead of this machine's, in whole seconds.
@@ -529,7 +530,7 @@ public final class MachineCluster extends RunningCluster {
         return machine(operator);
     }
 
-    private Path machine(String name) {
+    Path machine(String name) {
         return folder.resolve(name);
     }
 
@@ -538,9 +539,7 @@ public final class MachineCluster extends RunningCluster {
         return spareAddress(0);
     }
 
-    /// Another one.
-    ///
-    /// @param number up to 50
+    /// The spare address of this number, up to 50.
     public String spareAddress(int number) {
         return network.spareAddress(number);
     }
@@ -586,7 +585,7 @@ public final class MachineCluster extends RunningCluster {
     @Override
     void end() {
         hosts.forEach(Host::stop);
-        running.values().forEach(ProcessHandle::destroyForcibly);
+        running.values().forEach(Processes::killWithChildren);
         disks.values().forEach(disk -> quietly(disk::goOn)); // Else its process could not end.
         running.values().forEach(process -> Processes.ended(process, ENDED_LIMIT));
         disks.values().forEach(disk -> quietly(disk::close));

@@ -50,6 +50,13 @@ public final class Processes {
         return ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false);
     }
 
+    /// SIGKILL for a process and then for all that it started, as when its machine dies.
+    static void killWithChildren(ProcessHandle process) {
+        List<ProcessHandle> children = process.isAlive() ? process.descendants().toList() : List.of();
+        var _ = process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
+
     /// Whether the process exists and is no zombie.
     public static boolean alive(long pid) {
         try {

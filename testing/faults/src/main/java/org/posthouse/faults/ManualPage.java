@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A Markdown page of the manual, with its commands, links and headings.
-record ManualPage(Path file, String text) {
+public record ManualPage(Path file, String text) {
     static final Path ROOT = Path.of(System.getProperty("posthouse.root")).normalize();
 
     /// A fenced block (language, content), or a span.
@@ -29,7 +29,7 @@ record ManualPage(Path file, String text) {
     }
 
     /// A page in `docs`, by its name without the extension.
-    static ManualPage named(String name) throws IOException {
+    public static ManualPage named(String name) throws IOException {
         return read(ROOT.resolve("docs/" + name + ".md"));
     }
 
@@ -56,7 +56,7 @@ record ManualPage(Path file, String text) {
     }
 
     /// The arguments of each `posthouse` command, in reading order.
-    List<List<String>> commands() {
+    public List<List<String>> commands() {
         return CODE.matcher(text)
                 .results()
                 .map(code -> code.group(3) == null
@@ -64,11 +64,16 @@ record ManualPage(Path file, String text) {
                         : code.group(3).replace('\n', ' '))
                 .flatMap(String::lines)
                 .flatMap(line -> COMMAND.matcher(line).results())
-                .map(command -> WORD.matcher(command.group(1))
-                        .results()
-                        .map(word -> word.group().replaceAll("['\"]", ""))
-                        .toList())
+                .map(command -> words(command.group(1)))
                 .filter(words -> !words.isEmpty())
+                .toList();
+    }
+
+    /// Splits a line at the blanks outside quotes.
+    public static List<String> words(String line) {
+        return WORD.matcher(line)
+                .results()
+                .map(word -> word.group().replaceAll("['\"]", ""))
                 .toList();
     }
 

@@ -1,0 +1,23 @@
+package org.posthouse.faults.accidents;
+
+import java.io.IOException;
+import java.util.List;
+
+/// One accident and its repair. It gets a healthy cluster with mail flowing. Afterwards the campaign checks that
+/// `status` names no trouble, that mail flows, that nothing acknowledged is lost or doubled, and that replicas agree.
+interface Accident {
+    /// Its name for `--only`, such as `lost-disk`.
+    String name();
+
+    default Needs needs() {
+        return Needs.USUAL;
+    }
+
+    /// The pages in `docs`, besides `accidents`, whose commands it types; without `.md`.
+    default List<String> pages() {
+        return List.of();
+    }
+
+    /// Breaks something, and mends it as an operator would.
+    void happen(Scene scene) throws IOException;
+}

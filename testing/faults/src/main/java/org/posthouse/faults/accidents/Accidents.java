@@ -1,0 +1,33 @@
+package org.posthouse.faults.accidents;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// All accidents, by subject in alphabetical order.
+final class Accidents {
+    private Accidents() {}
+
+    static List<Accident> all() {
+        List<Accident> all = new ArrayList<>();
+        // Addresses and names
+
+        // Certificates and the CA
+
+        // Clocks
+
+        // Disks, files and front ends
+        all.add(new Maintenance());
+
+        // Exports and reads
+
+        // Mail flow and catching up
+
+        // Ports, links and what status says
+
+        // Recoveries
+
+        // Snapshots and clones of nodes
+
+        return all;
+    }
+}

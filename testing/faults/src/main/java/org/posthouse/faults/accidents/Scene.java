@@ -1,0 +1,226 @@
+package org.posthouse.faults.accidents;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.posthouse.faults.Campaign;
+import org.posthouse.faults.CampaignReport;
+import org.posthouse.faults.Ledger;
+import org.posthouse.faults.Load;
+import org.posthouse.faults.ManualPage;
+import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.MachineCluster;
+import org.posthouse.testkit.MachineCommand;
+import org.posthouse.testkit.MachineRoom;
+import org.posthouse.testkit.MarkedMessage;
+import org.posthouse.testkit.SmtpClient;
+
+/// What an [Accident] works with: the machines, the mail that flows to them, and an operator's keyboard.
+final class Scene implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Load.Patience PATIENCE = new Load.Patience(Duration.ofSeconds(5), Duration.ofSeconds(30));
+    private static final int CONNECTIONS = 4;
+    private static final int MESSAGE_BYTES = 2_000;
+
+    private final Campaign campaign;
+    private final Stage stage;
+    private final double perSecond;
+    private final List<String> pages;
+    private final ManualCheck manual;
+    private final List<Excuse> excuses = new ArrayList<>();
+    private Optional<Flow> flow = Optional.empty();
+    private long longestGapNanos;
+
+    /// A cluster, and all that was ever sent to it.
+    record Stage(MachineCluster cluster, MachineRoom room, Ledger ledger) {}
+
+    private record Flow(Load load, Set<String> virtualServers, long begunNanos) {}
+
+    private record Excuse(long fromNanos, long toNanos, Predicate<String> users) {}
+
+    Scene(Campaign campaign, Stage stage, Accident accident, double perSecond) throws IOException {
+        this.campaign = campaign;
+        this.stage = stage;
+        this.perSecond = perSecond;
+        pages = Stream.concat(Stream.of("accidents"), accident.pages().stream()).toList();
+        manual = new ManualCheck(pages);
+    }
+
+    /// Kills, cuts, clocks and `status`. Its `command` is for preparing and looking; repairs are [typed][#type].
+    MachineCluster cluster() {
+        return stage.cluster();
+    }
+
+    /// Stopping and starting, snapshots, clones and firewalls.
+    MachineRoom room() {
+        return stage.room();
+    }
+
+    /// For the accident's own expectations.
+    CampaignReport report() {
+        return campaign.report();
+    }
+
+    Random random() {
+        return campaign.random();
+    }
+
+    /// Every message in an INBOX must be noted here.
+    Ledger ledger() {
+        return stage.ledger();
+    }
+
+    /// The node that owns a virtual server now.
+    String owner(String virtualServer) throws IOException {
+        return campaign.awaitHeir(cluster(), virtualServer).owner();
+    }
+
+    // ---- the operator
+
+    /// Types a command that the manual shows, and returns what it printed. It must succeed.
+    ///
+    /// @param line what follows `posthouse`
+    /// @param local further arguments that only these machines need, which the manual need not show
+    String type(String machine, String line, String... local) throws IOException {
+        String text = begin(machine, line, local).awaitSuccess();
+        report().print(text.indent(12));
+        return text;
+    }
+
+    /// Like [#type], for a command that may fail.
+    MachineCommand.Ended attempt(String machine, String line, String... local) throws IOException {
+        MachineCommand.Ended ended = begin(machine, line, local).await();
+        report().print((ended.text() + "(exit status " + ended.status() + ")").indent(12));
+        return ended;
+    }
+
+    /// Like [#type], without waiting for the command's end.
+    MachineCommand begin(String machine, String line, String... local) throws IOException {
+        List<String> words = new ArrayList<>(ManualPage.words(line));
+        report().say("%s$ posthouse %s", machine, line);
+        if (!manual.shows(words)) {
+            report().failed("the manual's pages " + pages + " do not show 'posthouse " + line + "'");
+        }
+        words.addAll(List.of(local));
+        return room().begin(machine, words);
+    }
+
+    /// Waits until `status` names a trouble that matches a regular expression somewhere.
+    ClusterStatus awaitTrouble(String regex) throws IOException {
+        Predicate<String> wanted = Pattern.compile(regex).asPredicate();
+        ClusterStatus status = cluster().await("status says '" + regex + "'", LIMIT, now -> troubles(now)
+                .anyMatch(wanted));
+        report().say("status says: %s", troubles(status).toList());
+        return status;
+    }
+
+    private static Stream<String> troubles(ClusterStatus status) {
+        return status.troubles().stream().map(ClusterStatus.Trouble::what);
+    }
+
+    /// Waits until everything is up, every loss of an owner is survived, and `status` names no trouble.
+    ClusterStatus awaitWell() throws IOException {
+        return cluster()
+                .await(
+                        "status names no trouble",
+                        LIMIT,
+                        now -> now.online()
+                                && now.safe()
+                                && now.troubles().isEmpty()
+                                && now.frontEnds().stream().allMatch(each -> "up".equals(each.state())));
+    }
+
+    // ---- the mail
+
+    /// Lets mail flow, to the users and front ends that there are now. Does nothing if it flows already.
+    void startMail() throws IOException {
+        if (flow.isEmpty()) {
+            Map<String, String> users = cluster().users();
+            Load.Pace pace = new Load.Pace(CONNECTIONS, perSecond, MESSAGE_BYTES);
+            Load load = Load.start(cluster(), ledger(), pace, PATIENCE, random().nextLong() >>> 16);
+            flow = Optional.of(new Flow(load, new TreeSet<>(users.values()), System.nanoTime()));
+        }
+    }
+
+    /// Stops the flow of mail, once the messages under way are answered or given up.
+    void stopMail() throws IOException {
+        if (flow.isPresent()) {
+            Flow ending = flow.get();
+            for (String server : ending.virtualServers()) {
+                longestGapNanos =
+                        Math.max(longestGapNanos, ending.load().longestGapNanos(ending.begunNanos(), server::equals));
+            }
+            ending.load().stop();
+            flow = Optional.empty();
+        }
+    }
+
+    /// Waits until each virtual server has acknowledged a message that was sent from now on.
+    void awaitMail() throws IOException {
+        startMail();
+        for (String server : flow.orElseThrow().virtualServers()) {
+            awaitMail(server);
+        }
+    }
+
+    /// Waits until this virtual server has acknowledged a message that was sent from now on.
+    void awaitMail(String virtualServer) throws IOException {
+        Load load = flow.orElseThrow().load();
+        if (load.next(virtualServer, System.nanoTime(), LIMIT).isEmpty()) {
+            throw new IOException(virtualServer + " takes no mail; the answers were " + load.refusals());
+        }
+    }
+
+    /// Sends one message through the first front end, and returns its id. It must be acknowledged.
+    String send(String... users) throws IOException {
+        String id = "single-" + Long.toHexString(random().nextLong());
+        try (SmtpClient client = SmtpClient.connect(
+                SmtpClient.Protocol.SMTP, cluster().smtpDoors().getFirst(), LIMIT)) {
+            client.open("load@example.org", List.of(users));
+            client.content(MarkedMessage.of(id, users[0], MESSAGE_BYTES));
+            var _ = client.answers();
+        }
+        ledger().note(id, List.of(users), Ledger.Outcome.ACKNOWLEDGED);
+        return id;
+    }
+
+    /// States that these users' mail may be lost if it was acknowledged between two values of [System#nanoTime].
+    void excuse(long fromNanos, long toNanos, Predicate<String> users) {
+        excuses.add(new Excuse(fromNanos, toNanos, users));
+    }
+
+    // ---- the verdict
+
+    /// Checks what must hold after every accident.
+    void check() throws IOException {
+        awaitWell();
+        awaitMail();
+        stopMail();
+        for (Excuse excuse : excuses) {
+            int count = ledger().excuse(excuse.fromNanos(), excuse.toNanos(), excuse.users());
+            report().say("%d acknowledged messages may be missing", count);
+        }
+        var _ = campaign.expectKept(cluster(), ledger());
+        campaign.expectDigestsAgree(cluster());
+    }
+
+    /// The longest time in which mail was sent and some virtual server acknowledged none.
+    long longestGapMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(longestGapNanos);
+    }
+
+    @Override
+    public void close() {
+        flow.ifPresent(each -> each.load().close());
+    }
+}
