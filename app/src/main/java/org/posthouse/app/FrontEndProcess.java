@@ -10,6 +10,7 @@ import org.posthouse.frontend.FrontEndSettings;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.Sharing;
+import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
 import org.posthouse.login.LoginThrottle;
@@ -22,6 +23,7 @@ import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
 import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +44,10 @@ public final class FrontEndProcess {
                 throw new IOException(refusal.get());
             }
         }
+        ClockKeeper clock = new ClockKeeper(TrustedClock.system(), setup.folder());
+        clock.resume();
         FrontEnd frontEnd = start(setup);
+        clock.start(frontEnd::nodes);
         FrontEndCertificates.start(setup, frontEnd);
         new TraceKeeper(setup.name(), Optional.empty(), frontEnd::nodes).start();
         if (besideNode) {

@@ -41,7 +41,7 @@ import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
 import org.posthouse.imap.ImapServer;
-import org.posthouse.jmap.JmapSummaries;
+import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
@@ -49,9 +49,7 @@ import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.migration.RemoteLogins;
-import org.posthouse.replication.RaftLimits;
 import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.ServiceContext;
@@ -117,6 +115,7 @@ import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
 import org.posthouse.webmail.calendar.IncomingInvitations;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,13 +124,6 @@ public final class NodeProcess {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final Duration NEWEST_IMAGE_WITHIN = Duration.ofSeconds(5);
     private static final int EXIT_HALTED = 75;
-
-    /// How often the index is flushed, in bytes of changes: for tests of crashes, which need many flushes.
-    private static final String FLUSH_BYTES = "POSTHOUSE_FLUSH_BYTES";
-
-    /// Shortest and longest election timeout in milliseconds, as `300-600`: for networks and machines slower than
-    /// those that the product's times are meant for. The same on all nodes.
-    private static final String ELECTION_MILLIS = "POSTHOUSE_ELECTION_MILLIS";
 
     private final NodeSetup setup;
     private final Optional<Outside> outside;
@@ -157,6 +149,7 @@ public final class NodeProcess {
     private final Quarantines quarantines = new Quarantines(cluster);
     private final NodeUsers users = new NodeUsers(cluster);
     private final ClusterStores stores;
+    private final ClockKeeper clock;
     private NodeCertificates certificates; // once it has started
     private ContentScanners scanners; // the same
     private NodeMonitoring monitoring; // the same
@@ -171,6 +164,7 @@ public final class NodeProcess {
         this.setup = setup;
         this.trace = new TraceService(setup.folder());
         this.outside = outside;
+        this.clock = new ClockKeeper(TrustedClock.system(), setup.folder());
         this.stores = new ClusterStores(new NodeServers(setup.name(), cluster));
     }
 
@@ -210,7 +204,9 @@ public final class NodeProcess {
 
     /// With what a process has one of.
     private NodeAgent startAsProcess() throws IOException {
+        clock.resume();
         NodeAgent started = start();
+        clock.start(started.links()::standing);
         certificates.start(listen());
         monitoring.start();
         new TraceKeeper(setup.name(), Optional.of(trace), cluster::links).start();
@@ -468,6 +464,7 @@ public final class NodeProcess {
         services.register(DirectoryService.MAY_POST, LinkServices::nodesAndFrontEnds, lookUp);
         users.start(services, mail.guard());
         trace.offer(services);
+        clock.register(services);
         Quotas quotas = this::quota;
         DeliverService deliver = new DeliverService(name -> mail.store(name, transport.serves(name)), quotas, outgoing);
         services.register(DeliverService.DELIVER, LinkServices::nodesAndFrontEnds, deliver);
@@ -518,34 +515,10 @@ public final class NodeProcess {
                 LinkSettings.DEFAULT,
                 setup.peers(),
                 forming,
-                limits(),
-                storeSettings(),
+                NodeTuning.limits(),
+                NodeTuning.storeSettings(),
                 NodeProcess::halt,
                 outside.map(Outside::ownershipAuthority));
-    }
-
-    private static RaftLimits limits() throws IOException {
-        String range = System.getenv(ELECTION_MILLIS);
-        if (range == null) {
-            return RaftLimits.DEFAULTS;
-        }
-        if (!range.matches("\\d{2,5}-\\d{2,5}")) {
-            throw new IOException(ELECTION_MILLIS + " must be a range like 300-600, not '" + range + "'");
-        }
-        String[] ends = range.split("-");
-        Duration shortest = Duration.ofMillis(Long.parseLong(ends[0]));
-        Duration longest = Duration.ofMillis(Long.parseLong(ends[1]));
-        if (shortest.compareTo(longest) >= 0) {
-            throw new IOException(ELECTION_MILLIS + " must start with the lower bound, not '" + range + "'");
-        }
-        return RaftLimits.DEFAULTS.withElection(shortest, longest);
-    }
-
-    private static StoreSettings storeSettings() {
-        String flushBytes = System.getenv(FLUSH_BYTES);
-        StoreSettings settings =
-                StoreSettings.defaults().withUses(StoreSettings.USUAL).withSummaries(new JmapSummaries());
-        return flushBytes == null ? settings : settings.withFlushBytes(Long.parseLong(flushBytes));
     }
 
     private void formed() {

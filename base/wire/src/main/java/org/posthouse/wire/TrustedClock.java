@@ -1,0 +1,120 @@
+package org.posthouse.wire;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+
+/// The time of day, guarded against a wall clock that is wrong (docs/design/clock.md). It counts on with the monotonic
+/// clock, and takes a jump of the wall clock only when a peer that saw no jump bears it out, or when it has lasted.
+///
+/// It has three readings, which are all the wall clock's while nothing contradicts that:
+///
+/// - [#earliest] decides whether a term is over, before anything is deleted or bounced;
+/// - [#latest] stamps the start of such a term;
+/// - [#instant] is for schedules and retries.
+public final class TrustedClock implements InstantSource {
+    private static final TrustedClock SYSTEM =
+            new TrustedClock(System::currentTimeMillis, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+
+    private final LongSupplier wall;
+    private final LongSupplier monotonic;
+    private final AtomicReference<Look> last;
+
+    /// A belief, and what the two clocks showed when it was formed.
+    private record Look(ClockBelief belief, long wall, long monotonic) {}
+
+    /// A clock that begins at the wall clock's time. Both arguments give milliseconds.
+    public TrustedClock(LongSupplier wall, LongSupplier monotonic) {
+        this.wall = wall;
+        this.monotonic = monotonic;
+        long now = wall.getAsLong();
+        last = new AtomicReference<>(new Look(ClockBelief.first(now), now, monotonic.getAsLong()));
+    }
+
+    /// The clock of this process. In a node or front end, a `ClockKeeper` gives it its memory and its peers.
+    public static TrustedClock system() {
+        return SYSTEM;
+    }
+
+    /// [#earliest] of a trusted clock, or the time of any other.
+    public static Instant earliest(InstantSource clock) {
+        return clock instanceof TrustedClock trusted ? trusted.earliest() : clock.instant();
+    }
+
+    /// [#latest] of a trusted clock, or the time of any other.
+    public static Instant latest(InstantSource clock) {
+        return clock instanceof TrustedClock trusted ? trusted.latest() : clock.instant();
+    }
+
+    @Override
+    public Instant instant() {
+        return Instant.ofEpochMilli(millis());
+    }
+
+    @Override
+    public long millis() {
+        return look(last.get()).belief.trusted();
+    }
+
+    /// The earliest that it may be now: this time has come, whichever clock is right.
+    public Instant earliest() {
+        Look look = look(last.get());
+        return Instant.ofEpochMilli(look.belief.earliest(look.wall));
+    }
+
+    /// The latest that it may be now.
+    public Instant latest() {
+        Look look = look(last.get());
+        return Instant.ofEpochMilli(look.belief.latest(look.wall));
+    }
+
+    /// Whether the wall clock is contradicted: by the monotonic clock, by the last run, or by peers.
+    public boolean doubted() {
+        Look look = look(last.get());
+        return look.belief.report(look.wall).aheadMillis() != 0 || look.belief.behind() + look.belief.ahead() > 0;
+    }
+
+    /// What to tell peers.
+    public ClockReport report() {
+        Look look = look(last.get());
+        return look.belief.report(look.wall);
+    }
+
+    /// Takes in what the other nodes have just said, and believes a jump that they bear out or that has lasted.
+    ///
+    /// @param confirmed whether an operator says that the wall clock is right
+    public void hear(List<ClockReport> peers, boolean confirmed) {
+        last.updateAndGet(before -> {
+            Look look = look(before);
+            return new Look(look.belief.hearing(look.wall, peers, confirmed), look.wall, look.monotonic);
+        });
+    }
+
+    /// One line for [#resume] at the next start.
+    public String memory() {
+        ClockBelief belief = look(last.get()).belief;
+        return belief.trusted() + " " + belief.lasted() + " " + belief.unprovenFor();
+    }
+
+    /// Goes on from where an earlier process was. The time in between counts as a jump of the wall clock.
+    ///
+    /// @throws IllegalArgumentException if the line is not from [#memory]
+    public void resume(String memory) {
+        String[] words = memory.strip().split(" ", -1);
+        if (words.length < 3) {
+            throw new IllegalArgumentException("expected three numbers");
+        }
+        ClockBelief belief =
+                ClockBelief.remembered(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
+        last.set(new Look(belief, wall.getAsLong(), monotonic.getAsLong()));
+    }
+
+    private Look look(Look before) {
+        long ticks = monotonic.getAsLong();
+        long shown = wall.getAsLong();
+        return new Look(before.belief.after(ticks - before.monotonic, shown), shown, ticks);
+    }
+}
