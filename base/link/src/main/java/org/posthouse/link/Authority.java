@@ -14,7 +14,9 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -73,15 +75,17 @@ public final class Authority {
     private final X509Certificate certificate;
     private final PrivateKey key;
     private final Duration validity;
+    private final InstantSource clock;
 
-    private Authority(X509Certificate certificate, PrivateKey key, Duration validity) {
+    private Authority(X509Certificate certificate, PrivateKey key, Duration validity, InstantSource clock) {
         this.certificate = certificate;
         this.key = key;
         this.validity = validity;
+        this.clock = clock;
     }
 
     private Authority(X509Certificate certificate, PrivateKey key) {
-        this(certificate, key, issuedValidity());
+        this(certificate, key, issuedValidity(), InstantSource.system());
     }
 
     /// How long what this process issues is valid.
@@ -91,7 +95,12 @@ public final class Authority {
 
     /// The same, but what it issues is valid for so long.
     Authority issuingFor(Duration other) {
-        return new Authority(certificate, key, other);
+        return new Authority(certificate, key, other, clock);
+    }
+
+    /// This authority on a machine with another clock.
+    public Authority by(InstantSource other) {
+        return new Authority(certificate, key, validity, other);
     }
 
     /// Makes an authority and writes its two files.
@@ -107,8 +116,9 @@ public final class Authority {
             X500Name name = new X500NameBuilder()
                     .addRDN(BCStyle.CN, NAME_PREFIX + clusterName)
                     .build();
-            X509v3CertificateBuilder builder = builder(
-                    name, name, pair.getPublic(), VALIDITY, Instant.now().plus(VALIDITY));
+            Instant now = Instant.now();
+            X509v3CertificateBuilder builder =
+                    builder(name, name, pair.getPublic(), now.minus(BACKDATED), now.plus(VALIDITY));
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
@@ -196,7 +206,8 @@ public final class Authority {
                 hosts.getFirst(), subjectNames(null, hosts), new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth}, key);
     }
 
-    /// Issues a certificate again, for the same key and names, and for longer.
+    /// Issues a certificate again, for the same key and names. It never ends sooner than before, so a clock that is
+    /// behind does no harm.
     ///
     /// @throws IOException if it is none that this authority has issued
     List<X509Certificate> renewed(X509Certificate before) throws IOException {
@@ -206,8 +217,9 @@ public final class Authority {
             }
             before.verify(certificate.getPublicKey());
             X509CertificateHolder holder = new JcaX509CertificateHolder(before);
+            Instant end = Collections.max(List.of(end(), before.getNotAfter().toInstant()));
             X509v3CertificateBuilder builder =
-                    builder(holder.getIssuer(), holder.getSubject(), before.getPublicKey(), validity, end());
+                    builder(holder.getIssuer(), holder.getSubject(), before.getPublicKey(), start(), end);
             for (ASN1ObjectIdentifier each : List.of(
                     Extension.basicConstraints,
                     Extension.keyUsage,
@@ -245,7 +257,7 @@ public final class Authority {
                     X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
             X500Name subject =
                     new X500NameBuilder().addRDN(BCStyle.CN, commonName).build();
-            X509v3CertificateBuilder builder = builder(issuer, subject, publicKey, validity, end());
+            X509v3CertificateBuilder builder = builder(issuer, subject, publicKey, start(), end());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
@@ -279,17 +291,26 @@ public final class Authority {
     }
 
     /// Nothing that it issues is good for longer than itself.
-    private Instant end() {
-        Instant wanted = Instant.now().plus(validity);
+    ///
+    /// @throws IOException if the authority has expired
+    private Instant end() throws IOException {
+        Instant now = clock.instant();
         Instant own = certificate.getNotAfter().toInstant();
-        return wanted.isBefore(own) ? wanted : own;
+        if (own.isBefore(now)) {
+            throw new IOException("the cluster's CA expired at " + own + ", or this machine's clock is ahead");
+        }
+        // A clock that shows a time before the authority was made is behind.
+        Instant from = Collections.max(List.of(now, certificate.getNotBefore().toInstant()));
+        return Collections.min(List.of(from.plus(validity), own));
+    }
+
+    private Instant start() {
+        // One that is good for less than an hour would be old when it is made.
+        return clock.instant().minus(Collections.min(List.of(validity.dividedBy(10), BACKDATED)));
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, PublicKey publicKey, Duration validity, Instant end) {
-        // One that is good for less than an hour would be old when it is made.
-        Duration before = validity.dividedBy(10).compareTo(BACKDATED) < 0 ? validity.dividedBy(10) : BACKDATED;
-        Instant from = Instant.now().minus(before);
+            X500Name issuer, X500Name subject, PublicKey publicKey, Instant from, Instant end) {
         // RFC 5280 section 4.1.2.2: positive, unique, at most 20 octets.
         BigInteger serial = new BigInteger(127, RANDOM).setBit(126);
         return new X509v3CertificateBuilder(

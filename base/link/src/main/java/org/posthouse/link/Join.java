@@ -133,7 +133,9 @@ public final class Join {
             if (!MessageDigest.isEqual(JoinToken.fingerprint(authority), token.authority())) {
                 throw new CertificateException("certificate authority mismatch");
             }
-            chain[0].checkValidity();
+            if (Trust.expired(chain[0])) {
+                throw new CertificateException("its certificate has expired, or this machine's clock is ahead");
+            }
             try {
                 chain[0].verify(authority.getPublicKey());
             } catch (GeneralSecurityException e) {

@@ -6,7 +6,6 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -17,11 +16,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509TrustManager;
 import org.posthouse.wire.CipherSpeed;
 import org.posthouse.wire.Pem;
-import org.posthouse.wire.ServerTrust;
 
 /// Who a process is towards the other processes of its cluster: its name, and the key and certificate that prove
 /// it. The folder holds `peer.key` (PKCS#8), `peer.pem` (the certificate and the authority's) and `ca.pem`, all
@@ -52,7 +51,7 @@ public final class PeerIdentity {
     private final String name;
     private final Path folder;
     private final NewestKey key;
-    private final List<X509Certificate> trusted;
+    private final Trust trust;
     private final SSLContext context;
     private final Revocation revocation = new Revocation();
     private volatile X509Certificate own;
@@ -63,8 +62,9 @@ public final class PeerIdentity {
         this.name = name;
         this.folder = folder;
         this.key = new NewestKey(key, chain);
-        this.trusted = trusted;
-        this.context = context(this.key, trusted);
+        this.trust = new Trust(trusted);
+        this.context = SSLContext.getInstance("TLSv1.3");
+        context.init(new KeyManager[] {this.key}, new TrustManager[] {trust}, null);
         this.own = chain.getFirst();
     }
 
@@ -78,25 +78,16 @@ public final class PeerIdentity {
         X509Certificate own = chain.getFirst();
         String name =
                 peerName(own).orElseThrow(() -> new IOException("the certificate in " + folder + " has no peer name"));
-        Instant expiry = own.getNotAfter().toInstant();
-        if (expiry.isBefore(Instant.now())) {
-            throw new IOException("the certificate of " + name + " in " + folder + " expired at " + expiry
-                    + ": put the cluster's ca/ beside the folder that contains tls/, and restart to renew it");
+        if (Trust.expired(own)) {
+            throw new IOException("the certificate of " + name + " in " + folder + " expired at "
+                    + own.getNotAfter().toInstant() + ": check this machine's clock. If that is right, put the"
+                    + " cluster's ca/ beside the folder that contains tls/, and restart to renew it");
         }
         try {
             return new PeerIdentity(name, folder, key, chain, trusted);
         } catch (GeneralSecurityException e) {
             throw new IOException("the key and certificate in " + folder + " cannot be used: " + e.getMessage(), e);
         }
-    }
-
-    private static SSLContext context(NewestKey key, List<X509Certificate> trusted) throws GeneralSecurityException {
-
-        TrustManagerFactory trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trustManagers.init(ServerTrust.store(trusted));
-        SSLContext context = SSLContext.getInstance("TLSv1.3");
-        context.init(new KeyManager[] {key}, trustManagers.getTrustManagers(), null);
-        return context;
     }
 
     /// This process's name, as the peers will see it.
@@ -117,6 +108,11 @@ public final class PeerIdentity {
     /// Its key with the newest certificate, for others' TLS.
     public X509ExtendedKeyManager key() {
         return key;
+    }
+
+    /// Its check of peers' certificates, for others' TLS.
+    public X509TrustManager trust() {
+        return trust;
     }
 
     X509Certificate shown() {
@@ -141,22 +137,18 @@ public final class PeerIdentity {
 
     /// Whether the cluster's authority issued a certificate.
     public boolean issued(X509Certificate certificate) {
-        try {
-            certificate.verify(trusted.getFirst().getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
-            return false;
-        }
+        return Trust.issuer(certificate, trust.authorities()).isPresent();
     }
 
     /// A certificate and that of the authority.
     ///
     /// @throws IOException if that did not issue it
     List<X509Certificate> chain(X509Certificate certificate) throws IOException {
-        if (!issued(certificate)) {
-            throw new IOException("the certificate was not issued by the cluster's authority");
-        }
-        return List.of(certificate, trusted.getFirst());
+        return List.of(
+                certificate,
+                Trust.issuer(certificate, trust.authorities())
+                        .orElseThrow(
+                                () -> new IOException("the certificate was not issued by the cluster's authority")));
     }
 
     /// Which certificates of others this process does not accept any more.

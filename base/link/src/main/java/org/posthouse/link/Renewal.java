@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +24,16 @@ import org.slf4j.LoggerFactory;
 /// the authority's key is, by [Renewing] at the other end of a link, or in this process where that is beside it. Both
 /// its certificate towards peers and, unless that is somebody else's, the one that mail clients see.
 ///
+/// A certificate that is not valid yet was issued by a clock that was ahead, and is reissued at once.
+/// Nothing else is renewed while the clock is in doubt.
+///
 /// The key stays, and so do links: a renewed certificate counts as the one before ([PeerCertificate]).
 public final class Renewal implements AutoCloseable {
     /// Kind of the call: a certificate, answered by one that is good for longer.
     public static final String KIND = "renew-certificate";
 
-    private static final Duration LOOK_EVERY = Duration.ofHours(1);
+    private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final int LOOKS_MIN = 50; // in the life of a certificate
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
@@ -35,10 +41,12 @@ public final class Renewal implements AutoCloseable {
     private final PeerIdentity identity;
     private final Path authority;
     private final Supplier<List<Link>> peers;
+    private final TrustedClock clock;
     private final CountDownLatch closed = new CountDownLatch(1);
     private String lastFailure = "";
 
-    private Renewal(PeerIdentity identity, Path authority, Supplier<List<Link>> peers) {
+    Renewal(PeerIdentity identity, Path authority, Supplier<List<Link>> peers, TrustedClock clock) {
+        this.clock = clock;
         this.identity = identity;
         this.authority = authority;
         this.peers = peers;
@@ -49,7 +57,7 @@ public final class Renewal implements AutoCloseable {
     /// @param authority folder where the authority's key may be, now or later
     /// @param peers links to those that may have it
     public static Renewal start(PeerIdentity identity, Path authority, Supplier<List<Link>> peers) {
-        Renewal renewal = new Renewal(identity, authority, peers);
+        Renewal renewal = new Renewal(identity, authority, peers, TrustedClock.system());
         Thread.ofPlatform().daemon().name("renew-certificates").start(renewal::run);
         return renewal;
     }
@@ -57,45 +65,55 @@ public final class Renewal implements AutoCloseable {
     /// The same once, for a process that ends soon.
     public static void once(PeerIdentity identity, Path authority, Supplier<List<Link>> peers) {
         try {
-            new Renewal(identity, authority, peers).look();
+            new Renewal(identity, authority, peers, TrustedClock.system()).look();
         } catch (IOException e) {
             LOG.debug("Cannot renew the certificate of {}, will retry.", identity.name(), e);
         }
     }
 
     /// Before a process loads its certificates: renews those that have ended, if the authority's key is here.
+    /// It goes by the wall clock, doubted or not: a machine that was off for a year has no other way to its peers.
     ///
     /// @param folder of [PeerIdentity]'s files
     public static void beforeStart(Path folder, Path authority) throws IOException {
         Path own = folder.resolve(PeerIdentity.CHAIN_FILE);
-        if (Files.exists(own) && ended(Pem.certificates(own).getFirst()) && Authority.exists(authority)) {
-            Authority here = Authority.open(authority);
-            Pem.write(own, Pem.text(here.renewed(Pem.certificates(own).getFirst())));
-            LOG.info("The certificate in {} had expired; it was renewed with the authority in {}.", own, authority);
+        if (!Files.exists(own) || !Authority.exists(authority)) {
+            return;
         }
-    }
-
-    private static boolean ended(X509Certificate certificate) {
-        return certificate.getNotAfter().toInstant().isBefore(Instant.now());
+        X509Certificate before = Pem.certificates(own).getFirst();
+        if (before.getNotAfter().toInstant().isBefore(Instant.now())) {
+            try {
+                Pem.write(own, Pem.text(Authority.open(authority).renewed(before)));
+                LOG.info("The certificate in {} had expired; it was renewed with the authority in {}.", own, authority);
+            } catch (IOException e) {
+                LOG.warn("Cannot renew the expired certificate in {}: {}", own, e.getMessage());
+            }
+        }
     }
 
     private void run() {
         try {
+            Duration retry = FIRST_RETRY;
+            Duration pause;
             do {
                 try {
                     look();
                     lastFailure = "";
+                    pause = pause();
                 } catch (IOException e) {
                     failed(String.valueOf(e.getMessage()));
+                    // The first look comes before any link is up.
+                    pause = Collections.min(List.of(retry, pause()));
+                    retry = pause.multipliedBy(2);
                 }
-            } while (!closed.await(pause().toMillis(), TimeUnit.MILLISECONDS));
+            } while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
         }
     }
 
     private Duration pause() {
-        Duration often = life(identity.shown()).dividedBy(LOOKS_MIN);
+        Duration often = life(identity.shown()).abs().dividedBy(LOOKS_MIN);
         return often.compareTo(LOOK_EVERY) < 0 ? often : LOOK_EVERY;
     }
 
@@ -105,8 +123,16 @@ public final class Renewal implements AutoCloseable {
                 certificate.getNotAfter().toInstant());
     }
 
+    private boolean due(X509Certificate certificate) {
+        return early(certificate) || (ending(certificate) && !clock.doubted());
+    }
+
+    private static boolean early(X509Certificate certificate) {
+        return Instant.now().isBefore(certificate.getNotBefore().toInstant());
+    }
+
     /// Whether only a third of its time is left.
-    static boolean due(X509Certificate certificate) {
+    private static boolean ending(X509Certificate certificate) {
         return Instant.now()
                 .isAfter(certificate
                         .getNotAfter()
@@ -115,7 +141,7 @@ public final class Renewal implements AutoCloseable {
     }
 
     /// @throws IOException if one is due and cannot be renewed
-    private void look() throws IOException {
+    void look() throws IOException {
         if (due(identity.shown())) {
             identity.show(renewed(identity.shown()));
             LOG.info(
@@ -158,6 +184,9 @@ public final class Renewal implements AutoCloseable {
             try {
                 byte[] answer = peer.call(new Opening(KIND, new TreeMap<>()), certificate.getEncoded(), ANSWER_MAX);
                 X509Certificate renewed = Pem.fromDer(answer);
+                if (early(certificate) && early(renewed)) {
+                    throw new IOException("its clock is ahead of this machine's; correct the one that is wrong");
+                }
                 return identity.chain(renewed);
             } catch (IOException e) {
                 last = peer.peer() + ": " + e.getMessage();
@@ -177,10 +206,16 @@ public final class Renewal implements AutoCloseable {
     public static final class Renewing implements LinkService {
         private final Path authority;
         private final Supplier<Optional<String>> objection;
+        private final TrustedClock clock;
 
         /// @param authority folder where the authority's key may be, now or later
         /// @param objection why certificates of nodes are not to be renewed now, if they are not
         public Renewing(Path authority, Supplier<Optional<String>> objection) {
+            this(authority, objection, TrustedClock.system());
+        }
+
+        Renewing(Path authority, Supplier<Optional<String>> objection, TrustedClock clock) {
+            this.clock = clock;
             this.authority = authority;
             this.objection = objection;
         }
@@ -192,6 +227,9 @@ public final class Renewal implements AutoCloseable {
             }
             try {
                 X509Certificate before = Pem.fromDer(request);
+                if (clock.doubted() && !early(before)) {
+                    throw new IOException("the clock of the machine with the authority is in doubt");
+                }
                 Optional<String> name = PeerIdentity.peerName(before);
                 if (name.isPresent()) {
                     requireOwn(from, before);

@@ -43,7 +43,6 @@ import org.posthouse.link.LinkServer;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
-import org.posthouse.link.PeerIdentity;
 import org.posthouse.login.LoginFailure;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.mailstore.MailStore;
@@ -370,7 +369,6 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     private static Settings replicationSettings(NodeSettings settings, SnapshotTransfer snapshots) {
-        Path tls = settings.identity().folder();
         return new Settings(
                 settings.clusterId(),
                 settings.node(),
@@ -379,7 +377,7 @@ public final class NodeAgent implements AutoCloseable {
                 settings.folder().resolve("raft"),
                 Optional.of(new Settings.Tls(
                         settings.identity().key(),
-                        tls.resolve(PeerIdentity.TRUST_FILE),
+                        settings.identity().trust(),
                         settings.identity().revocation()::reasonAsNode)),
                 snapshots,
                 new Settings.GrayOwner() {

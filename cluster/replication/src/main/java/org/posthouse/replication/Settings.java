@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.X509TrustManager;
 import org.posthouse.replication.snapshot.SnapshotSource;
 
 /// What a [RatisHost] is started with.
@@ -37,11 +38,12 @@ public record Settings(
     ///
     /// @param key this node's key and certificate, asked at each handshake: the certificate may be renewed
     ///     meanwhile
-    /// @param authority certificates of the cluster's authority, PEM
+    /// @param authority checks a chain against the cluster's authority, which may be replaced meanwhile
     /// @param refusal why the owner of a certificate of this authority may not take part in replication, empty if
     ///     it may: nodes may, but not those that were evicted; front ends and operators may not. Asked at each
     ///     handshake, and of standing connections with each message
-    public record Tls(KeyManager key, Path authority, Function<X509Certificate, Optional<String>> refusal) {}
+    public record Tls(
+            KeyManager key, X509TrustManager authority, Function<X509Certificate, Optional<String>> refusal) {}
 
     /// Told of a leader that the host found gray: leading, with work waiting, and getting nothing done. Called on the
     /// watchdog's thread, which holds no lock.

@@ -1,22 +1,12 @@
 package org.posthouse.replication;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -24,26 +14,8 @@ import javax.net.ssl.X509TrustManager;
 final class TlsMaterial {
     private TlsMaterial() {}
 
-    static TrustManager trust(Settings.Tls tls) throws IOException {
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            int n = 0;
-            for (Certificate certificate : certificates(tls.authority())) {
-                store.setCertificateEntry("authority-" + n++, certificate);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return new PeerTrust((X509TrustManager) factory.getTrustManagers()[0], tls.refusal());
-        } catch (GeneralSecurityException e) {
-            throw new IOException("cannot use the cluster's authority " + tls.authority(), e);
-        }
-    }
-
-    private static Collection<? extends Certificate> certificates(Path file) throws IOException, CertificateException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return CertificateFactory.getInstance("X.509").generateCertificates(in);
-        }
+    static TrustManager trust(Settings.Tls tls) {
+        return new PeerTrust(tls.authority(), tls.refusal());
     }
 
     /// Trusts a chain that ends at the authority and whose owner may take part. An extended trust manager, so that

@@ -2,20 +2,19 @@ package org.posthouse.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -58,14 +57,6 @@ class TlsTest {
                         builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKey.getPrivate())));
     }
 
-    private static Path pem(Path file, String type, byte[] content) throws Exception {
-        StringWriter text = new StringWriter();
-        text.append("-----BEGIN ").append(type).append("-----\n");
-        text.append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content));
-        text.append("\n-----END ").append(type).append("-----\n");
-        return Files.writeString(file, text.toString());
-    }
-
     private Settings.Tls tls(String name) throws Exception {
         if (authority == null) {
             authorityKey = keyPair();
@@ -80,10 +71,12 @@ class TlsTest {
         });
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, password);
+        store.setCertificateEntry("authority", authority);
+        store.deleteEntry("node");
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
         return new Settings.Tls(
-                keys.getKeyManagers()[0],
-                pem(folder.resolve("ca.crt"), "CERTIFICATE", authority.getEncoded()),
-                this::refusal);
+                keys.getKeyManagers()[0], (X509TrustManager) trust.getTrustManagers()[0], this::refusal);
     }
 
     private Optional<String> refusal(X509Certificate peer) {

@@ -34,7 +34,8 @@ public final class PortWatch {
     public List<ShownCertificate> report(List<MailPort> ports, List<Link> nodes) {
         X509Certificate loaded = identity.chain().getFirst();
         seen.keySet().retainAll(ports);
-        seen.values().removeIf(old -> !old.loaded().equals(loaded) || old.until() <= clock.millis());
+        seen.values()
+                .removeIf(old -> !old.loaded().equals(loaded) || RenewalSchedule.reached(old.until(), clock.millis()));
         List<ShownCertificate> all = ports.stream()
                 .map(port ->
                         seen.computeIfAbsent(port, _ -> probe(port, loaded)).shown())

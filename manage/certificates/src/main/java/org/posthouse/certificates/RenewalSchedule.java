@@ -15,6 +15,7 @@ public final class RenewalSchedule {
     /// Let's Encrypt allows five failures of a name, then one every twelve minutes.
     private static final long NAME_PAUSE = 15 * MINUTE;
 
+    private static final long WAIT_MAX = 7 * DAY;
     private static final int QUICK_RETRIES = 3;
     private static final int REASON_CHARS_MAX = 500;
 
@@ -24,8 +25,8 @@ public final class RenewalSchedule {
     public static List<String> toOrder(Acme acme, long now) {
         List<String> wanted = acme.request().map(Acme.Request::names).orElse(List.of());
         List<String> usable = wanted.stream()
-                .filter(name ->
-                        acme.failedNames().getOrDefault(name, Acme.Pause.NONE).until() <= now)
+                .filter(name -> reached(
+                        acme.failedNames().getOrDefault(name, Acme.Pause.NONE).until(), now))
                 .toList();
         if (usable.isEmpty() || acme.issued().isEmpty()) {
             return usable;
@@ -41,6 +42,11 @@ public final class RenewalSchedule {
                         .equals(acme.request().orElseThrow().server().directory())
                 || !Set.copyOf(usable).equals(Set.copyOf(issued.names()));
         return due ? usable : List.of();
+    }
+
+    /// Whether a wait is over. One that ends later than any wait can was set by a clock that was ahead, and is void.
+    static boolean reached(long until, long now) {
+        return until <= now || until > now + WAIT_MAX + DAY;
     }
 
     private static long lastChance(Acme.Issued issued) {
@@ -59,7 +65,7 @@ public final class RenewalSchedule {
     ///
     /// @param retryAfter as the server demands; 0 if it does not
     static Acme.Pause pause(Acme.Pause before, long now, long retryAfter, String reason) {
-        return doubled(before, now, MINUTE, 6 * HOUR, Math.min(retryAfter, now + 7 * DAY), reason);
+        return doubled(before, now, MINUTE, 6 * HOUR, Math.min(retryAfter, now + WAIT_MAX), reason);
     }
 
     static Acme.Pause namePause(Acme.Pause before, long now, String reason) {

@@ -106,7 +106,7 @@ public final class Renewer {
             endOrder("", _ -> {});
         }
         Acme.Pause before = acme.pause();
-        if (acme.request().isEmpty() || clock.millis() < before.until()) {
+        if (acme.request().isEmpty() || !RenewalSchedule.reached(before.until(), clock.millis())) {
             return;
         }
         if (transport == null || !transport.leadsTo(request().server())) {
@@ -123,7 +123,7 @@ public final class Renewer {
             } else if (before.failures() > 0) {
                 note("", next -> next.pause = Acme.Pause.NONE); // what failed is not wanted any more
             } else if (renewable()
-                    .filter(issued -> clock.millis() >= issued.askAt())
+                    .filter(issued -> RenewalSchedule.reached(issued.askAt(), clock.millis()))
                     .isPresent()) {
                 askForWindow(renewable().orElseThrow());
             }
@@ -224,7 +224,7 @@ public final class Renewer {
         if (!progress.order.equals(noted.url())) {
             progress = new Progress(noted.url(), clock.millis());
         }
-        if (clock.millis() < progress.pollAt) {
+        if (!RenewalSchedule.reached(progress.pollAt, clock.millis())) {
             return;
         }
         Order order = login().bindOrder(url(noted.url()));

@@ -105,6 +105,17 @@ class RenewerTest {
     }
 
     @Test
+    void pausesSetByAClockThatWasAheadDoNotHoldUpTheNextOrder() throws IOException {
+        site.after(ofDays(300));
+        site.server.forbidden.add(MAIL);
+        request(MAIL);
+        assertThat(site.acme().failedNames()).containsOnlyKeys(MAIL);
+        site.server.forbidden.clear();
+        site.after(ofDays(-300));
+        assertThat(site.issued().names()).containsExactly(MAIL);
+    }
+
+    @Test
     void followsTheServersWindowButNotIntoALoop() throws IOException {
         site.server.window = Optional.of(site.instant().plus(ofDays(35)));
         request(MAIL);
