@@ -8,11 +8,12 @@ public final class LogEntries {
     private LogEntries() {}
 
     /// An entry that begins a new generation: whatever is opened after it has a higher epoch than anything before, on
-    /// this replica and on any other. For a storage group that goes on from one replica alone.
+    /// this replica and on any other. For a storage group that goes on from one replica alone. It also skips
+    /// the ids that the lost replicas may have given ([LostHistory]), so it needs feature level 23.
     ///
     /// @param timeMillis Unix time
     public static byte[] recovered(long timeMillis) {
-        return Entry.encode(new Entry.Recovered(timeMillis));
+        return Entry.encode(new Entry.Recovered(timeMillis, ObjectNumbers.newOrigin()));
     }
 
     /// When an entry was proposed, Unix time in milliseconds by its leader's clock.

@@ -83,9 +83,9 @@ public class ObjectNumbers {
         return origin(shown) == 0 ? of(home(user), shown) : shown;
     }
 
-    /// Rises like that of the store's epochs, but stays the same when the user moves.
+    /// Rises like [Meta#syncGeneration], but stays the same when the user moves.
     public long generation(String user) {
-        return source.group().meta().generation + mark(user).generationOffset();
+        return source.group().meta().syncGeneration() + mark(user).generationOffset();
     }
 
     /// Whether a user's mail has moved away, or is just about to.

@@ -177,17 +177,17 @@ public final class Reads {
         return served(group.index().cache().get(Keys.ofMailbox(Keys.MAILBOX, id)));
     }
 
-    private static Optional<MailboxRow> served(Index.View view, long id) {
+    private Optional<MailboxRow> served(Index.View view, long id) {
         return served(view.get(Keys.ofMailbox(Keys.MAILBOX, id)));
     }
 
     /// A client must not take a mailbox that has moved for deleted.
-    private static Optional<MailboxRow> served(byte[] value) {
+    private Optional<MailboxRow> served(byte[] value) {
         MailboxRow row = value == null ? null : MailboxRow.decode(value);
         if (row != null && row.moving) {
             throw StoreException.moving();
         }
-        return Optional.ofNullable(row).filter(found -> !found.dead);
+        return Optional.ofNullable(row).filter(found -> !found.dead).map(found -> found.catchUp(group.meta()));
     }
 
     public static List<String> subscriptions(Index.View view, String user) {
@@ -240,7 +240,10 @@ public final class Reads {
         ChunkedView.Builder builder = new ChunkedView.Builder();
         byte[] prefix = Keys.ofMailbox(Keys.FLAGS, row.id);
         view.scan(prefix, prefix, (key, value) -> {
-            FlagPage.visit(Keys.pageOfFlags(key), value, builder::add);
+            FlagPage.visit(
+                    Keys.pageOfFlags(key),
+                    value,
+                    (uid, modSeq, word) -> builder.add(uid, row.shownModSeq(modSeq), word));
             return true;
         });
         return builder.build(row);
@@ -383,7 +386,10 @@ public final class Reads {
             }
             int at = page.indexOf(uid);
             return message.shown(
-                    mailbox.id, uid, page.modSeq(at), FlagWords.flags(page.flagWord(at), mailbox.keywords));
+                    mailbox.id,
+                    uid,
+                    mailbox.shownModSeq(page.modSeq(at)),
+                    FlagWords.flags(page.flagWord(at), mailbox.keywords));
         }
     }
 }

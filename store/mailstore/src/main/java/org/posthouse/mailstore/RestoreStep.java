@@ -1,11 +1,17 @@
 package org.posthouse.mailstore;
 
 import java.util.List;
+import java.util.SortedMap;
 import org.posthouse.mail.UidSet;
 
 /// What a restore needs besides [Action.Import], as part of [Action.Restore].
 public sealed interface RestoreStep
-        permits RestoreStep.Install, RestoreStep.SkipIds, RestoreStep.Stage, RestoreStep.Requeue, FillStep {
+        permits RestoreStep.Install,
+                RestoreStep.SkipIds,
+                RestoreStep.SkipAhead,
+                RestoreStep.Stage,
+                RestoreStep.Requeue,
+                FillStep {
     /// Gives a filled folder its name. A folder that had the name goes, but first hands over all messages that the
     /// restore does not bring: also those that arrived a moment ago.
     ///
@@ -24,6 +30,11 @@ public sealed interface RestoreStep
 
     /// Gives no lower ids from now on: clients may know them from a store that was lost (RFC 8474).
     record SkipIds(long bodyNext, long mailboxNext) implements RestoreStep {}
+
+    /// See [LostHistory].
+    ///
+    /// @param renewed the UIDVALIDITYs to replace, by mailbox id
+    record SkipAhead(long lostSeconds, SortedMap<Long, Long> renewed) implements RestoreStep {}
 
     /// Some bytes of a body for [Requeue].
     record Stage(Action.Piece piece) implements RestoreStep {}

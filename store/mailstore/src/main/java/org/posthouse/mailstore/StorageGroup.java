@@ -82,7 +82,6 @@ public final class StorageGroup implements ReplicatedState {
     private volatile Index index; // under life
     private volatile Segments segments; // under life
     private volatile Meta meta = new Meta(); // under state
-    private volatile int level = 1; // [Meta#level]
     private volatile Position applied = Position.START;
     private volatile OpenedBy openedBy;
     private final AtomicLong accessVersion = new AtomicLong();
@@ -156,7 +155,6 @@ public final class StorageGroup implements ReplicatedState {
         }
         SegmentTable.tidy(index, segments, meta);
         applied = meta.applied;
-        level = meta.level;
         digests.clear();
         views.clear();
         hotRows.clear();
@@ -275,6 +273,9 @@ public final class StorageGroup implements ReplicatedState {
         next.digest = meta.digest + work.rows.digestChange();
         noteSegment(next);
         work.rows.commit(next);
+        if (next.uidsSkipped != meta.uidsSkipped) {
+            views.clear();
+        }
         meta = next;
         work.mailboxes()
                 .forEach((id, row) -> views.applied(row, work.viewChanges().get(id)));
@@ -299,6 +300,7 @@ public final class StorageGroup implements ReplicatedState {
                 }
             }
             case Entry.Recovered _ -> {
+                knownMailboxes.forget();
                 publishOpenedBy();
                 gate.closed("a new generation has begun");
             }
@@ -307,10 +309,7 @@ public final class StorageGroup implements ReplicatedState {
                     accessVersion.incrementAndGet();
                 }
             }
-            case Entry.Raise _ -> {
-                level = meta.level;
-                knownMailboxes.forget();
-            }
+            case Entry.Raise _ -> knownMailboxes.forget();
             case Entry.Stage _, Entry.Expire _ -> {}
         }
         watchers.applied(work);
@@ -548,7 +547,7 @@ public final class StorageGroup implements ReplicatedState {
 
     /// By which rules actions are applied.
     public int level() {
-        return level;
+        return meta.level;
     }
 
     /// Under `state`, or to read what never changes again.

@@ -20,6 +20,7 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.apply.ApplyResult;
 import org.posthouse.mailstore.apply.ArticleNumbers;
+import org.posthouse.mailstore.apply.Entry;
 import org.posthouse.mailstore.index.Keys;
 
 /// What the store does by itself in public folders: it drops old messages and marks, and skips numbers.
@@ -82,8 +83,13 @@ final class PublicFolderRowsTest {
     void aRecoveryPassesTheNumbersThatLostReplicasMayHaveGiven(@TempDir Path dir) throws IOException {
         try (StoreFixture at = new StoreFixture(dir)) {
             long own = at.inbox().id();
-            recover(at, 0);
-            assertThat(at.store.memos().read(ArticleNumbers.TABLE, "", "", 9)).isEmpty();
+            Object _ = ApplyResult.decode(
+                    at.log.propose(Entry.encode(new Entry.Recovered(7, 0))).join());
+            at.store.proposeOpen(8).join();
+            assertThat(at.store.memos().read(ArticleNumbers.TABLE, "", "", 9))
+                    .as("after an earlier release's recovery")
+                    .isEmpty();
+            assertThat(at.store.status(own).uidNext()).isEqualTo(1);
             long folder = add(at, "News", 2, 0);
             at.run(new Action.Remember(ArticleNumbers.TABLE, new TreeMap<>(Map.of("firm.left", "5000000"))));
             assertThat(at.store.view(folder).uidNext()).isEqualTo(3);
@@ -92,7 +98,6 @@ final class PublicFolderRowsTest {
             assertThat(at.store.view(folder).uid(2)).isBetween(4_500_000L, 4_700_000L);
             assertThat(ArticleNumbers.next(at.store, "firm.left")).isGreaterThan(9_500_000L);
             assertThat(ArticleNumbers.next(at.store, "firm.unheard-of")).isGreaterThan(4_500_000L);
-            assertThat(at.store.status(own).uidNext()).isEqualTo(1);
         }
     }
 

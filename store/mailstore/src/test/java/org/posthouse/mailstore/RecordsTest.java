@@ -161,7 +161,15 @@ class RecordsTest {
         events.put("e7", "y", 0);
         assertThat(events.commit()).isTrue();
         assertThat(kind.in(counting, USER).since(token, 9).orElseThrow().rows()).containsOnlyKeys("e7");
-        assertThat(rows[0]).isEqualTo(9);
+        assertThat(rows[0]).isEqualTo(10);
+    }
+
+    @Test
+    void aStateFromALostHistoryIsUnknown() {
+        long kept = commit(CARDS, cards -> cards.put("a", "kept", 1000));
+        commit(CARDS, cards -> cards.put("b", "after the recovery", 3000));
+        assertThat(CARDS.in(at.store, USER).since(2000, 9)).isEmpty();
+        assertThat(CARDS.in(at.store, USER).since(kept, 9).orElseThrow().rows()).containsOnlyKeys("b");
     }
 
     @Test

@@ -58,9 +58,9 @@ public final class ClusterRecovery {
             }
         }
         List<Event> events = new ArrayList<>();
-        if (image.featureLevel() < recovered.needsLevel()) {
-            // The one node that is left can read it.
-            events.add(new Event.FeatureLevelRaised(recovered.needsLevel()));
+        if (image.featureLevel() < ClusterImage.ACCIDENTS_LEVEL) {
+            // The stores need it to skip ids, and the one node that is left can read it.
+            events.add(new Event.FeatureLevelRaised(ClusterImage.ACCIDENTS_LEVEL));
         }
         if (image.nodes().get(recovered.node()).farCopy()) {
             events.addAll(roomForAll(image));

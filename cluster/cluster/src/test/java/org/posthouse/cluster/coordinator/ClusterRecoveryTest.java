@@ -207,8 +207,11 @@ final class ClusterRecoveryTest {
     void whatTheRecoveryNeedsIsRaisedFirst() {
         ClusterImage old = before().with(new Event.FeatureLevelRaised(1), 7, 10);
         Change change = ClusterRecovery.plan(old, recovered(Map.of()), NOW);
-        assertThat(change.events()).hasSize(2).first().isEqualTo(new Event.FeatureLevelRaised(2));
-        assertThat(old.apply(change).image().featureLevel()).isEqualTo(2);
+        assertThat(change.events())
+                .hasSize(2)
+                .first()
+                .isEqualTo(new Event.FeatureLevelRaised(ClusterImage.ACCIDENTS_LEVEL));
+        assertThat(old.apply(change).image().featureLevel()).isEqualTo(ClusterImage.ACCIDENTS_LEVEL);
     }
 
     @Test

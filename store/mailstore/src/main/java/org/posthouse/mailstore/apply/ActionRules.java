@@ -28,7 +28,8 @@ public final class ActionRules {
             case Action.Replace _, Action.StoreFlags _, Action.Copy _, Action.Move _, Action.Expunge _ -> 1;
             case Action.ClaimRecent _, Action.Create _, Action.Delete _, Action.Rename _, Action.Subscribe _ -> 1;
             case Action.SetAcl _, Action.Annotate _, Action.MakeUrlKey _, Action.DropUrlKeys _, Action.Welcome _ -> 1;
-            case Action.DropUser _, Action.HandOver _, Action.Import _, Action.Purge _, Action.Restore _ -> 1;
+            case Action.DropUser _, Action.HandOver _, Action.Import _, Action.Purge _ -> 1;
+            case Action.Restore(RestoreStep step) -> step instanceof RestoreStep.SkipAhead ? Meta.LEVEL_OF_SKIPS : 1;
             case Action.Forget _, Action.AsReader<?> _ -> 1;
         };
     }

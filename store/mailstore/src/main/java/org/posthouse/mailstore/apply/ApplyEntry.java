@@ -7,6 +7,7 @@ import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
+import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
 
 /// Applies one entry: the gate first, then what it says.
@@ -32,23 +33,25 @@ public final class ApplyEntry {
                 guard(work, expire.epoch());
                 yield ApplyResult.number(Expiry.apply(work, expire));
             }
-            case Entry.Recovered _ -> recovered(work);
+            case Entry.Recovered recovered -> recovered(work, recovered);
             case Entry.Raise raise -> {
                 guard(work, raise.epoch());
                 if (raise.level() > Meta.LEVEL) {
                     throw new IllegalArgumentException(
                             "a log of level " + raise.level() + "; this release applies up to " + Meta.LEVEL);
                 }
-                if (work.meta.level < Meta.LEVEL_OF_THREADS
-                        && raise.level() >= Meta.LEVEL_OF_THREADS
-                        && work.meta.bodyNext > 1) {
-                    work.meta.threadsSinceSeconds = work.seconds();
-                }
-                work.meta.level = Math.max(work.meta.level, raise.level());
-                work.meta.origin = work.meta.origin == 0 ? raise.origin() : work.meta.origin;
+                raise(work, raise.level(), raise.origin());
                 yield ApplyResult.number(0);
             }
         };
+    }
+
+    private static void raise(Work work, int level, int origin) {
+        if (work.meta.level < Meta.LEVEL_OF_THREADS && level >= Meta.LEVEL_OF_THREADS && work.meta.bodyNext > 1) {
+            work.meta.threadsSinceSeconds = work.seconds();
+        }
+        work.meta.level = Math.max(work.meta.level, level);
+        work.meta.origin = work.meta.origin == 0 ? origin : work.meta.origin;
     }
 
     private static byte[] open(Work work, Entry.Open open) {
@@ -78,12 +81,19 @@ public final class ApplyEntry {
         return ApplyResult.number(0);
     }
 
-    private static byte[] recovered(Work work) {
+    private static byte[] recovered(Work work, Entry.Recovered entry) {
         Meta meta = work.meta;
         meta.generation++;
         meta.closedVersion = 0;
         meta.open = false;
-        ArticleNumbers.recovered(work);
+        long lostSeconds = (meta.timeMillis - Meta.decode(work.index.get(Keys.meta())).timeMillis) / 1000;
+        if (entry.origin() == 0) {
+            ArticleNumbers.skipInFolders(work, lostSeconds);
+            ArticleNumbers.skipInMemos(work, lostSeconds);
+        } else {
+            raise(work, Meta.LEVEL_OF_SKIPS, entry.origin());
+            Skips.skip(work, lostSeconds);
+        }
         return ApplyResult.number(meta.generation);
     }
 

@@ -189,7 +189,7 @@ record ArrivalActions(Work work, Index.View before, MoveScope scope, MoveMark ma
     void checkpoint(MoveStep.Checkpoint step) {
         work.meta.uidValidityLast = Math.max(work.meta.uidValidityLast, step.uidValidityLast());
         var reached = new MoveMark(
-                mark.state(), mark.attempt(), true, step.home(), step.generation() - work.meta.generation, 0);
+                mark.state(), mark.attempt(), true, step.home(), step.generation() - work.meta.syncGeneration(), 0);
         work.rows.put(MoveMark.key(scope), reached.encode());
         work.rows.put(
                 MoveMark.memberKey(scope, 0),

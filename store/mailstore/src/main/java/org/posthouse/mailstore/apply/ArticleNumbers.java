@@ -11,7 +11,6 @@ import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MailboxRow;
-import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
@@ -39,7 +38,12 @@ public final class ArticleNumbers {
     /// The next number when what happened during some time is lost.
     public static long afterLoss(long next, long lostSeconds) {
         long room = Math.max(0, NUMBER_MAX - next);
-        return next + Math.min(room / 2, SKIPPED_MIN + lostSeconds * SKIPPED_PER_SECOND);
+        return next + Math.min(room / 2, skipped(lostSeconds));
+    }
+
+    /// How many numbers, or UIDs, a folder can have given during some time.
+    static long skipped(long lostSeconds) {
+        return SKIPPED_MIN + lostSeconds * SKIPPED_PER_SECOND;
     }
 
     /// The least number with which a newsgroup goes on in another folder.
@@ -60,19 +64,22 @@ public final class ArticleNumbers {
         return value == null ? 1 : Long.parseLong(new String(value, UTF_8));
     }
 
-    /// Passes the numbers that lost replicas may have given since this one's last entry. A store that never had a
-    /// public folder stays as it is, as earlier releases leave it.
-    static void recovered(Work work) {
-        if (work.user(Mailbox.PUBLIC) == null) {
-            return;
-        }
-        long lostSeconds = (work.meta.timeMillis - Meta.decode(work.index.get(Keys.meta())).timeMillis) / 1000;
+    /// What a recovery by an earlier release does to the folders; since then all mailboxes skip alike ([Skips]).
+    static void skipInFolders(Work work, long lostSeconds) {
         byte[] names = Keys.named(Keys.NAME, Mailbox.PUBLIC, "");
         work.index.scan(names, names, (_, id) -> {
             MailboxRow folder = work.mailbox(new ByteReader(id).number());
             folder.uidNext = afterLoss(folder.uidNext, lostSeconds);
             return true;
         });
+    }
+
+    /// Passes the numbers that newsgroups without a folder may have reached. Earlier releases leave a store
+    /// alone that never had a public folder.
+    static void skipInMemos(Work work, long lostSeconds) {
+        if (work.user(Mailbox.PUBLIC) == null && work.meta.uidsSkipped == 0) {
+            return;
+        }
         SortedMap<String, String> memos = new TreeMap<>(Memos.read(work.index, TABLE, "", "", Integer.MAX_VALUE));
         memos.putIfAbsent(ANY, "1");
         memos.replaceAll((_, next) -> Long.toString(afterLoss(Long.parseLong(next), lostSeconds)));

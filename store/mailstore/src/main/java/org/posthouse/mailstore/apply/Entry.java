@@ -81,7 +81,10 @@ public sealed interface Entry {
 
     /// The storage group goes on in another Raft group, from one replica: a new generation begins, closed. Orders to
     /// close are void, since the image that they came from may never have reached that replica's node.
-    record Recovered(long timeMillis) implements Entry {}
+    ///
+    /// @param origin as in [Raise], since the store rises to [Meta#LEVEL_OF_SKIPS] and skips ids; 0 in the
+    ///     entries of earlier releases, which skip only article numbers
+    record Recovered(long timeMillis, int origin) implements Entry {}
 
     /// Actions are applied by the rules of a higher level from here on ([Meta#level]). Earlier releases cannot read it.
     ///
@@ -142,7 +145,12 @@ public sealed interface Entry {
                         .number(expire.rowsMax);
                 yield (expire.expungedMillis == expire.recordsMillis ? out : out.number(expire.expungedMillis)).done();
             }
-            case Recovered recovered -> begin(16, 7, recovered.timeMillis).done();
+            case Recovered recovered ->
+                recovered.origin == 0
+                        ? begin(16, 7, recovered.timeMillis).done()
+                        : begin(24, 9, recovered.timeMillis)
+                                .number(recovered.origin)
+                                .done();
             case Raise raise -> {
                 ByteWriter out =
                         epoch(begin(32, 8, raise.timeMillis), raise.epoch).number(raise.level);
@@ -167,8 +175,9 @@ public sealed interface Entry {
             case 4 -> act(time, in);
             case 5 -> expire(time, in);
             case 6 -> new Open(time, in.text(), in.number(), in.number());
-            case 7 -> new Recovered(time);
+            case 7 -> new Recovered(time, 0);
             case 8 -> new Raise(time, epoch(in), in.smallNumber(), in.atEnd() ? 0 : in.smallNumber());
+            case 9 -> new Recovered(time, in.smallNumber());
             default -> throw new IllegalArgumentException("unknown log entry type " + kind);
         };
     }

@@ -308,7 +308,7 @@ final class MessageActions {
             }
             long uid = page.uid(at);
             long modSeq = Math.max(page.modSeq(at), marked ? work.marks.modSeq(mailbox.id, uid) : 0);
-            if (modSeq > action.unchangedSince().orElse(Long.MAX_VALUE)) {
+            if (mailbox.shownModSeq(modSeq) > action.unchangedSince().orElse(Long.MAX_VALUE)) {
                 modified.add(uid);
                 return false;
             }

@@ -2,6 +2,8 @@ package org.posthouse.mailstore.apply;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Action;
@@ -22,6 +24,7 @@ final class RestoreActions {
     private static final int STAGE = 3;
     private static final int REQUEUE = 4;
     private static final int FILL = 5;
+    private static final int SKIP_AHEAD = 6;
     private static final long UID_MAX = 0xffffffffL;
 
     private RestoreActions() {}
@@ -35,6 +38,7 @@ final class RestoreActions {
                 work.meta.mailboxNext =
                         Math.max(work.meta.mailboxNext, Math.min(skip.mailboxNext(), Integer.MAX_VALUE));
             }
+            case RestoreStep.SkipAhead skip -> Skips.apply(work, skip);
             case RestoreStep.Stage(Action.Piece piece) -> ImportActions.stage(work, piece);
             case RestoreStep.Requeue(Action.Enqueue message) -> {
                 TransportQueue.enqueue(work, message);
@@ -105,6 +109,12 @@ final class RestoreActions {
             }
             case RestoreStep.SkipIds skip ->
                 asked.octet(SKIP_IDS).number(skip.bodyNext()).number(skip.mailboxNext());
+            case RestoreStep.SkipAhead skip -> {
+                asked.octet(SKIP_AHEAD)
+                        .number(skip.lostSeconds())
+                        .number(skip.renewed().size());
+                skip.renewed().forEach((id, validity) -> asked.number(id).number(validity));
+            }
             case RestoreStep.Stage(Action.Piece piece) -> {
                 asked.octet(STAGE).fixed64(piece.stagedId()).number(piece.offset());
                 rest.blob(piece.bytes().bytes());
@@ -112,6 +122,14 @@ final class RestoreActions {
             case RestoreStep.Requeue(Action.Enqueue message) ->
                 ActionCodec.enqueue(message, asked.octet(REQUEUE), rest);
         }
+    }
+
+    private static SortedMap<Long, Long> validities(ByteReader asked) {
+        SortedMap<Long, Long> byId = new TreeMap<>();
+        for (int left = asked.count(); left > 0; left--) {
+            byId.put(asked.number(), asked.number());
+        }
+        return byId;
     }
 
     static Action.Restore decode(ByteReader asked, ByteReader rest) {
@@ -129,6 +147,7 @@ final class RestoreActions {
                                 asked.uids());
                     case FILL -> FillCodec.decode(asked, rest);
                     case SKIP_IDS -> new RestoreStep.SkipIds(asked.number(), asked.number());
+                    case SKIP_AHEAD -> new RestoreStep.SkipAhead(asked.number(), validities(asked));
                     case STAGE ->
                         new RestoreStep.Stage(
                                 new Action.Piece(asked.fixed64(), asked.number(), new NewBody.Inline(rest.blob())));

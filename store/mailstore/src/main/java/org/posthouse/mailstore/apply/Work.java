@@ -93,7 +93,7 @@ public final class Work {
         if (row == null) {
             byte[] value = rows.get(Keys.ofMailbox(Keys.MAILBOX, id));
             if (value != null) {
-                row = MailboxRow.decode(value);
+                row = MailboxRow.decode(value).catchUp(meta);
                 mailboxes.put(id, row);
             }
         }
@@ -119,6 +119,7 @@ public final class Work {
     }
 
     void add(MailboxRow mailbox) {
+        mailbox.uidsSkipped = meta.uidsSkipped;
         mailboxes.put(mailbox.id, mailbox);
     }
 

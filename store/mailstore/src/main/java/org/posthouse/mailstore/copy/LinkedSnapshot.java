@@ -121,8 +121,9 @@ public final class LinkedSnapshot implements StoreSnapshot {
         List<Folder> folders = new ArrayList<>();
         scan(
                 Keys.named(Keys.NAME, user, ""),
-                (_, id) -> folders.add(folder(MailboxRow.decode(
-                        group.index().get(Keys.ofMailbox(Keys.MAILBOX, new ByteReader(id).number()))))));
+                (_, id) -> folders.add(folder(
+                        MailboxRow.decode(group.index().get(Keys.ofMailbox(Keys.MAILBOX, new ByteReader(id).number())))
+                                .catchUp(group.meta()))));
         return new Account(new UserData(source).subscriptions(user), metadata(Keys.annotation(0, user, "")), folders);
     }
 

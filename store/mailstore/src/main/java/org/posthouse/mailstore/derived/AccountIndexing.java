@@ -82,7 +82,7 @@ final class AccountIndexing {
     }
 
     private Listed queueAllIfReplaced(Index index) {
-        Listed now = new Listed(index, Meta.decode(index.get(Keys.meta())).generation);
+        Listed now = new Listed(index, Meta.decode(index.get(Keys.meta())).syncGeneration());
         if (!now.equals(listed)) {
             for (byte[] table : new byte[][] {{Keys.USER}, {AccountRows.HEADERS}}) {
                 index.scan(table, table, (key, _) -> {

@@ -63,7 +63,7 @@ public class AccountRows {
         /// Whether a move is in the middle of changing or hiding them; the index then has to wait.
         boolean inFlux();
 
-        /// The index of the applied entry, the generation of epochs, and the log's time.
+        /// The index of the applied entry, [Meta#syncGeneration], and the log's time.
         Version version();
 
         /// Changes rows atomically; only within [AccountRows#update]. This snapshot does not show the result.
@@ -156,17 +156,18 @@ public class AccountRows {
         @Override
         public List<MailboxFeed> mailboxes() {
             List<MailboxFeed> found = new ArrayList<>();
+            Meta meta = Meta.decode(view.get(Keys.meta()));
             if (mark().state() == MoveMark.State.INCOMING) { // so that the index is ready at the cut-over
                 MoveMark.members(view, MoveScope.ofUser(user)).stream()
                         .map(id -> MailboxRow.decode(view.get(Keys.ofMailbox(Keys.MAILBOX, id))))
                         .filter(row -> row.moving && row.user.equals(user) && readable(row))
-                        .forEach(row -> found.add(new MailboxFeed(view, row)));
+                        .forEach(row -> found.add(new MailboxFeed(view, row.catchUp(meta))));
             }
             byte[] names = Keys.named(Keys.NAME, user, "");
             view.scan(names, names, (_, id) -> {
                 Reads.row(view, new ByteReader(id).number())
                         .filter(this::readable)
-                        .ifPresent(row -> found.add(new MailboxFeed(view, row)));
+                        .ifPresent(row -> found.add(new MailboxFeed(view, row.catchUp(meta))));
                 return true;
             });
             return found;
@@ -190,7 +191,7 @@ public class AccountRows {
         @Override
         public Version version() {
             Meta meta = Meta.decode(view.get(Keys.meta()));
-            return new Version(meta.applied.index(), meta.generation, meta.timeMillis);
+            return new Version(meta.applied.index(), meta.syncGeneration(), meta.timeMillis);
         }
 
         @Override

@@ -11,6 +11,11 @@ import org.posthouse.mailstore.ObjectNumbers;
 /// A mailbox as the index holds it, with the counts that make STATUS cheap. Mutable: apply decodes one, changes
 /// it, and writes it back; readers decode their own.
 public final class MailboxRow {
+    private static final long MOD_SEQS_PER_UID_SKIPPED = 100;
+
+    /// UIDs stay within 31 bits, as news and some clients need, unless they are this close to the limit.
+    private static final long UID_ROOM_MIN = 2_000_000;
+
     public long id;
     public String user = "";
     public String name = "";
@@ -39,6 +44,12 @@ public final class MailboxRow {
 
     /// It is [#dead] only because it is moving, or has moved.
     public boolean moving;
+
+    /// How much of its store's [Meta#uidsSkipped] the counters include.
+    public long uidsSkipped;
+
+    /// The mod-sequence of the latest skip. Every message counts as changed then, so clients read its flags again.
+    public long skipModSeq;
 
     // of the entry that is applied
     FlagWord claimed = FlagWord.NONE; // flags that it gives to messages, or may
@@ -75,6 +86,10 @@ public final class MailboxRow {
             row.firstNumber = in.number();
             row.moving = in.flag();
         }
+        if (!in.atEnd()) {
+            row.uidsSkipped = in.number();
+            row.skipModSeq = in.number();
+        }
         return row;
     }
 
@@ -86,10 +101,40 @@ public final class MailboxRow {
         out.number(historyFloor).flag(dead).number(keywords.size());
         keywords.forEach(out::text);
         acl.encode(out);
-        if (firstNumber != 0 || moving) {
-            return out.number(placedSeconds).number(firstNumber).flag(moving).done();
+        boolean skipped = uidsSkipped != 0 || skipModSeq != 0;
+        if (firstNumber != 0 || moving || skipped) {
+            out.number(placedSeconds).number(firstNumber).flag(moving);
+            return (skipped ? out.number(uidsSkipped).number(skipModSeq) : out).done();
         }
         return (placedSeconds == 0 ? out : out.number(placedSeconds)).done();
+    }
+
+    /// Takes the skips that the store has made since this row was written. Whoever shows or changes the counters calls
+    /// this first.
+    ///
+    /// @return this row
+    public MailboxRow catchUp(Meta meta) {
+        long skip = meta.uidsSkipped - uidsSkipped;
+        if (skip <= 0) {
+            return this;
+        }
+        uidsSkipped = meta.uidsSkipped;
+        if (dead && !moving) {
+            return this; // No client sees it, and a restore that fills it needs the saved UIDs.
+        }
+        boolean noneRecent = firstRecent == uidNext;
+        long uidMax = uidNext < Integer.MAX_VALUE - UID_ROOM_MIN ? Integer.MAX_VALUE : 0xffffffffL;
+        uidNext += Math.min(skip, Math.max(0, uidMax - uidNext) / 2);
+        firstRecent = noneRecent ? uidNext : firstRecent;
+        highestModSeq += skip * MOD_SEQS_PER_UID_SKIPPED;
+        historyFloor = highestModSeq;
+        skipModSeq = highestModSeq;
+        return this;
+    }
+
+    /// The mod-sequence that clients see for a message's stored one.
+    public long shownModSeq(long stored) {
+        return Math.max(stored, skipModSeq);
     }
 
     /// @param origin of this store

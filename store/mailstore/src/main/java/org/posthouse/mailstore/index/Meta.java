@@ -51,6 +51,9 @@ public final class Meta {
     /// From this level on, a new user is subscribed to the mailboxes that are made with INBOX.
     public static final int LEVEL_OF_SUBSCRIPTIONS = 11;
 
+    /// From this level on, the store can skip the ids that a lost history may have given ([#uidsSkipped]).
+    public static final int LEVEL_OF_SKIPS = 12;
+
     /// From this level on, the transport queue recognises a repeat for each recipient.
     public static final int LEVEL_OF_QUEUED_RECIPIENTS = 12;
 
@@ -94,12 +97,20 @@ public final class Meta {
     /// When a store that had mail reached [#LEVEL_OF_THREADS]; else 0.
     public long threadsSinceSeconds;
 
+    /// The sum of all skips. A mailbox takes its part when it is next read or changed ([MailboxRow#catchUp]).
+    public long uidsSkipped;
+
     public Meta copy() {
         return decode(encode());
     }
 
     public Epoch epoch() {
         return new Epoch(generation, openIndex);
+    }
+
+    /// The generation in JMAP states and DAV sync tokens. Unlike that of epochs, it also rises with every skip.
+    public long syncGeneration() {
+        return generation + uidsSkipped;
     }
 
     /// A hash of the logical part, so that the digest covers it.
@@ -126,7 +137,10 @@ public final class Meta {
         if (level >= LEVEL_OF_MOVES) {
             out.number(origin);
         }
-        return level < LEVEL_OF_THREADS ? out : out.number(threadsSinceSeconds);
+        if (level >= LEVEL_OF_THREADS) {
+            out.number(threadsSinceSeconds);
+        }
+        return uidsSkipped == 0 ? out : out.number(uidsSkipped);
     }
 
     public static Meta decode(byte[] value) {
@@ -165,6 +179,7 @@ public final class Meta {
         }
         meta.origin = meta.level < LEVEL_OF_MOVES ? 0 : in.smallNumber();
         meta.threadsSinceSeconds = meta.level < LEVEL_OF_THREADS ? 0 : in.number();
+        meta.uidsSkipped = in.atEnd() ? 0 : in.number();
         return meta;
     }
 }

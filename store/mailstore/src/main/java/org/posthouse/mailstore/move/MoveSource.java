@@ -211,7 +211,7 @@ public final class MoveSource implements AutoCloseable {
         }
         round.checkpoint = new MoveStep.Checkpoint(
                 mark.home() == 0 ? rows.meta.origin : mark.home(),
-                rows.meta.generation + mark.generationOffset(),
+                rows.meta.syncGeneration() + mark.generationOffset(),
                 rows.meta.uidValidityLast,
                 scope.isUser() ? rows.serverRecords(names.stream().distinct().toList()) : List.of());
         return round;

@@ -99,6 +99,7 @@ public final class PortableRows {
     byte[] portable(MailboxRow row) {
         row.firstNumber = row.number(meta.origin);
         row.id = 0;
+        row.uidsSkipped = 0; // Freezing has made the row catch up.
         row.dead &= !row.moving;
         row.moving = false;
         return row.encode();

@@ -222,7 +222,7 @@ public final class VersionedRecords<T> {
     }
 
     private Optional<ChangedKeys> keysSince(long since, Predicate<String> counts, long max) {
-        if (since < base.floor || since > base.state) {
+        if (since < base.floor || since > base.state || !wasGiven(since)) {
             return Optional.empty();
         }
         Set<String> changed = new LinkedHashSet<>();
@@ -244,6 +244,14 @@ public final class VersionedRecords<T> {
         return trimmedMeanwhile
                 ? Optional.empty()
                 : Optional.of(new ChangedKeys(changed, reached, reached < base.state));
+    }
+
+    /// A state that a recovery has lost lies between those of the log. A partial answer ends just before a change.
+    private boolean wasGiven(long since) {
+        return since == base.state
+                || since <= Math.max(base.floor, base.logStart)
+                || log.get(logKey(since)).isPresent()
+                || log.get(logKey(since + 1)).isPresent();
     }
 
     /// Keys by version: from the log, or from all rows for a state before its start.
