@@ -103,6 +103,7 @@ public final class FrontEndProcess {
                         .clients(access.listener(), access.through()),
                 identity);
         running.complete(started);
+        started.rememberNodesIn(setup.folder().resolve(FrontEndSetup.KNOWN_NODES));
         Readings.offer(setup.name(), started.services(), started.incoming());
         Renewal _ = Renewal.start(identity, setup.authority(), started::nodes);
         return started;

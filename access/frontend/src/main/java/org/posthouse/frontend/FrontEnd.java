@@ -3,6 +3,7 @@ package org.posthouse.frontend;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -88,7 +89,8 @@ public final class FrontEnd implements AutoCloseable {
         services.register(Tunnel.KIND, LinkServices::nodes, tunnels);
         this.links = new Links(identity, services, settings.links());
         this.routes = new Routes(links::link);
-        this.nodes = new KnownNodes(settings.nodes(), links::peers);
+        this.nodes = new KnownNodes(
+                settings.nodes(), links::seek, peer -> links.link(peer).isPresent());
         RefusedNodes refused = new RefusedNodes(identity.revocation()::refuse, System::currentTimeMillis);
         SortedMap<Port, InetSocketAddress> mailPorts = new TreeMap<>(settings.listeners());
         this.https = new HttpsPort(Optional.ofNullable(mailPorts.remove(Port.HTTPS)), this::listen);
@@ -149,11 +151,17 @@ public final class FrontEnd implements AutoCloseable {
             throw e;
         }
         frontEnd.links.listen(frontEnd.feed);
+        frontEnd.links.listen(frontEnd.nodes);
         settings.imap().throttle().listen(frontEnd::tellFailure);
         frontEnd.nodes.begin();
         Thread.ofPlatform().daemon().name("heartbeat").start(frontEnd::beat);
         log.info("Front end {} listens: {}", settings.name(), frontEnd.status().ports());
         return frontEnd;
+    }
+
+    /// Keeps the list of nodes in a file, so that a restart finds them after all have been replaced or moved.
+    public void rememberNodesIn(Path file) {
+        nodes.rememberIn(file);
     }
 
     /// Which log-in mechanisms the cluster wants offered.

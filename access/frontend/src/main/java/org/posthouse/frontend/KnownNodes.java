@@ -1,81 +1,150 @@
 package org.posthouse.frontend;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.posthouse.cluster.NodeAddresses;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The nodes to which links are kept: those that the front end was started with, until a node tells which there are.
-final class KnownNodes {
+/// Nodes that a list drops are let go only while a listed one is linked, so that a wrong list can be corrected.
+final class KnownNodes implements LinkListener {
     /// What a node's name has before it as a peer's.
     static final String PEER = "node:";
 
     private static final Logger log = LoggerFactory.getLogger(KnownNodes.class);
 
-    private final Consumer<Map<String, InetSocketAddress>> peers;
+    private final Map<String, InetSocketAddress> configured = new TreeMap<>();
+    private final Consumer<Map<String, List<InetSocketAddress>>> peers;
+    private final Predicate<String> linked;
     private final ReentrantLock lock = new ReentrantLock();
-    private Map<String, InetSocketAddress> known; // under lock, as below
-    private long version = -1;
+    private final Map<String, InetSocketAddress> sought = new TreeMap<>(); // under lock, as below
+    private Optional<NodeAddresses> newest = Optional.empty();
+    private Optional<Path> file = Optional.empty();
 
     /// @param peers has links made to these, by peer name, and to no others
-    KnownNodes(Map<String, InetSocketAddress> first, Consumer<Map<String, InetSocketAddress>> peers) {
-        this.known = first;
+    /// @param linked whether the link to a peer stands
+    KnownNodes(
+            Map<String, InetSocketAddress> first,
+            Consumer<Map<String, List<InetSocketAddress>>> peers,
+            Predicate<String> linked) {
+        first.forEach((node, address) ->
+                configured.put(node, InetSocketAddress.createUnresolved(address.getHostString(), address.getPort())));
+        sought.putAll(configured);
         this.peers = peers;
+        this.linked = linked;
     }
 
     /// Begins with the first ones.
     void begin() {
-        lock.lock();
-        try {
-            link();
-        } finally {
-            lock.unlock();
-        }
+        locked(this::link);
+    }
+
+    /// Also seeks the nodes that were known before the last stop, and keeps each new list in that file.
+    void rememberIn(Path saved) {
+        locked(() -> {
+            file = Optional.of(saved);
+            if (newest.isPresent()) {
+                save(saved, newest.get());
+            } else if (Files.exists(saved)) {
+                try {
+                    add(NodeAddresses.parse(Files.readString(saved).strip()));
+                    link();
+                } catch (IOException | IllegalArgumentException e) {
+                    log.warn("Ignoring {}: {}", saved, e.toString());
+                }
+            }
+        });
     }
 
     /// Takes a list in, if it is newer than the one that is known; an empty one is none.
     void take(NodeAddresses told) {
-        lock.lock();
-        try {
-            if (told.version() <= version || told.addresses().isEmpty()) {
+        locked(() -> {
+            Optional<NodeAddresses> before = newest;
+            if (told.version() <= before.map(NodeAddresses::version).orElse(-1L)
+                    || told.addresses().isEmpty()) {
                 return;
             }
-            version = told.version();
-            Map<String, InetSocketAddress> now = new TreeMap<>();
-            told.addresses().forEach((node, address) -> {
-                int colon = address.lastIndexOf(':');
-                now.put(
-                        node,
-                        new InetSocketAddress(
-                                address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
-            });
-            if (!now.equals(known)) {
-                log.info("The cluster's nodes are now {}, they were {}.", told.addresses(), known.keySet());
-                known = now;
+            newest = Optional.of(told);
+            if (before.isEmpty() || !before.get().addresses().equals(told.addresses())) {
+                log.info("The cluster's nodes are {}.", told.addresses());
+                add(told);
                 link();
+                file.ifPresent(saved -> save(saved, told));
             }
-        } finally {
-            lock.unlock();
+        });
+    }
+
+    private void add(NodeAddresses list) {
+        list.addresses().forEach((node, address) -> {
+            int colon = address.lastIndexOf(':');
+            int port = Integer.parseInt(address.substring(colon + 1));
+            sought.put(node, InetSocketAddress.createUnresolved(address.substring(0, colon), port));
+        });
+    }
+
+    private static void save(Path file, NodeAddresses list) {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.deleteIfExists(next);
+            Files.writeString(next, list.line() + "\n", StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            log.warn("Failed to save the list of nodes in {}: {}", file, e.toString());
         }
     }
 
     private void link() {
-        Map<String, InetSocketAddress> links = new TreeMap<>();
-        known.forEach((node, address) -> links.put(PEER + node, address));
+        newest.map(list -> list.addresses().keySet())
+                .filter(listed -> listed.stream().anyMatch(node -> linked.test(PEER + node)))
+                .ifPresent(sought.keySet()::retainAll);
+        Map<String, List<InetSocketAddress>> links = new TreeMap<>();
+        // The configured address is the newer one while the cluster has yet to record a move.
+        sought.forEach((node, address) -> links.put(
+                PEER + node,
+                Stream.of(address, configured.getOrDefault(node, address))
+                        .distinct()
+                        .toList()));
         peers.accept(links);
+    }
+
+    @Override
+    public void up(Link link) {
+        locked(this::link);
+    }
+
+    @Override
+    public void down(Link link, String reason) {
+        // The node is still sought.
     }
 
     /// Their names, in order.
     SortedSet<String> names() {
+        SortedSet<String> names = new TreeSet<>();
+        locked(() -> names.addAll(sought.keySet()));
+        return names;
+    }
+
+    private void locked(Runnable work) {
         lock.lock();
         try {
-            return new TreeSet<>(known.keySet());
+            work.run();
         } finally {
             lock.unlock();
         }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,27 +58,38 @@ public final class Links implements AutoCloseable {
         bulk.tick(standing::containsKey);
     }
 
-    /// Sets to whom links are kept from now on: those to others are ended. An address with a host name is looked
-    /// up anew at each attempt.
+    /// Sets to whom links are kept from now on: those to others are ended. An unresolved address is looked up anew at
+    /// each attempt.
     ///
     /// @param peers addresses by the names that the peers' certificates must carry
     public void peers(Map<String, InetSocketAddress> peers) {
+        Map<String, List<InetSocketAddress>> candidates = new HashMap<>();
+        peers.forEach((peer, address) -> candidates.put(peer, List.of(address)));
+        seek(candidates);
+    }
+
+    /// As [#peers], for peers that may be at one of several addresses. These are tried in turn, and only the first
+    /// once the peer was found there. A link to another address is kept until the peer answers at the first.
+    ///
+    /// @param peers at least one address for each, the preferred one first
+    public void seek(Map<String, List<InetSocketAddress>> peers) {
         lock.lock();
         try {
             if (closed) {
                 return;
             }
             connectors.entrySet().removeIf(entry -> {
-                boolean leaves = !Objects.equals(peers.get(entry.getKey()), entry.getValue().address);
+                boolean leaves = !peers.containsKey(entry.getKey());
                 if (leaves) {
                     entry.getValue().stop("no longer a peer");
                 }
                 return leaves;
             });
-            peers.forEach((peer, address) -> {
+            peers.forEach((peer, addresses) -> {
                 PeerIdentity.requirePeerName(peer);
+                Optional.ofNullable(connectors.get(peer)).ifPresent(connector -> connector.redirect(addresses));
                 connectors.computeIfAbsent(peer, _ -> {
-                    Connector connector = new Connector(peer, address);
+                    Connector connector = new Connector(peer, addresses);
                     Thread.ofPlatform()
                             .daemon()
                             .name("link-" + peer + "-connect")
@@ -228,13 +238,47 @@ public final class Links implements AutoCloseable {
     /// Keeps the link to one peer.
     private final class Connector {
         private final String peer;
-        private final InetSocketAddress address;
+        private final Candidates candidates;
         private final CountDownLatch stopped = new CountDownLatch(1);
+        private volatile InetSocketAddress address; // of the last attempt
+        private volatile Socket dialling;
         private volatile LinkConnection current;
 
-        Connector(String peer, InetSocketAddress address) {
+        Connector(String peer, List<InetSocketAddress> addresses) {
             this.peer = peer;
-            this.address = address;
+            this.candidates = new Candidates(addresses);
+        }
+
+        /// A new address does not wait for an attempt at an old one, where nobody may ever answer.
+        void redirect(List<InetSocketAddress> addresses) {
+            Socket socket = dialling;
+            Optional<InetSocketAddress> news = candidates.replace(addresses);
+            if (socket != null && news.isPresent() && !news.get().equals(address)) {
+                LinkHandshake.closeQuietly(socket);
+            }
+        }
+
+        /// Ends a link to another address than the preferred one if the peer answers there: a machine that was left
+        /// behind by a recovery has the same name as its replacement.
+        private void prefer(LinkConnection link) {
+            InetSocketAddress preferred = candidates.preferred();
+            try {
+                InetSocketAddress to = resolved(preferred);
+                if (!to.equals(link.address()) && peerAt(to, identity, settings).equals(peer)) {
+                    candidates.found(preferred);
+                    link.close("it is at " + to + " now");
+                }
+            } catch (IOException e) {
+                log.debug("{} does not answer at {}: {}", peer, preferred, e.getMessage());
+            }
+        }
+
+        private String where() {
+            return address.getHostString() + ":" + address.getPort();
+        }
+
+        private static InetSocketAddress resolved(InetSocketAddress address) {
+            return address.isUnresolved() ? new InetSocketAddress(address.getHostString(), address.getPort()) : address;
         }
 
         void stop(String reason) {
@@ -248,37 +292,38 @@ public final class Links implements AutoCloseable {
 
         void run() {
             Duration pause = FIRST_RETRY;
-            String lastFailure = "";
-            boolean lost = false;
+            Map<InetSocketAddress, String> failures = new HashMap<>();
+            InetSocketAddress lostAt = null;
             try {
                 while (stopped.getCount() > 0) {
                     long attempted = System.nanoTime();
+                    address = candidates.next();
                     try {
                         LinkConnection link = connect();
                         refusals.remove(peer);
+                        candidates.found(address);
                         keep(link);
-                        lost = true;
-                        lastFailure = "";
+                        lostAt = address;
+                        failures.clear();
                     } catch (IOException e) {
                         String failure = String.valueOf(e.getMessage());
                         if (e instanceof RemoteException) {
                             refusals.put(peer, failure);
                         }
-                        if (lost && e instanceof ConnectException && failure.contains(REFUSED)) {
-                            lost = false;
-                            log.info("{} at {} refuses connections: its process has ended.", peer, address);
+                        if (address.equals(lostAt) && e instanceof ConnectException && failure.contains(REFUSED)) {
+                            lostAt = null;
+                            log.info("{} at {} refuses connections: its process has ended.", peer, where());
                             listeners.forEach(listener -> listener.gone(peer));
                         }
                         // Once for each reason: a peer that is down for a day must not fill the log.
-                        if (!failure.equals(lastFailure)) {
-                            log.info("No link to {} at {} yet: {}. Will retry.", peer, address, failure);
+                        if (!failure.equals(failures.put(address, failure))) {
+                            log.info("No link to {} at {} yet: {}. Will retry.", peer, where(), failure);
                         }
-                        lastFailure = failure;
                     }
                     boolean lasted = System.nanoTime() - attempted > LONGEST_RETRY.toNanos();
-                    if (lasted && lastFailure.isEmpty()) {
+                    if (lasted && failures.isEmpty()) {
                         pause = FIRST_RETRY;
-                    } else if (!lasted && !lastFailure.isEmpty()) {
+                    } else if (!lasted && !failures.isEmpty()) {
                         accepting.remove(peer);
                     }
                     if (stopped.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -292,16 +337,17 @@ public final class Links implements AutoCloseable {
         }
 
         private LinkConnection connect() throws IOException {
-            InetSocketAddress to = address.isUnresolved()
-                    ? new InetSocketAddress(address.getHostString(), address.getPort())
-                    : address;
+            InetSocketAddress to = resolved(address);
             Socket socket = new Socket();
+            dialling = socket;
             try {
                 socket.connect(to, (int) settings.connectTimeout().toMillis());
             } catch (IOException e) {
                 accepting.remove(peer);
                 socket.close();
                 throw e;
+            } finally {
+                dialling = null;
             }
             accepting.add(peer);
             return LinkConnection.connect(socket, to, peer, identity, settings, services);
@@ -321,10 +367,14 @@ public final class Links implements AutoCloseable {
             if (stopped.getCount() == 0) {
                 link.close();
             }
-            log.info("The link to {} at {} is up.", peer, address);
+            log.info("The link to {} at {} is up.", peer, link.address());
             listeners.forEach(listener -> listener.up(link));
             changed();
-            down.await();
+            while (!down.await(settings.connectTimeout().toMillis(), TimeUnit.MILLISECONDS)) {
+                if (!address.equals(candidates.preferred())) {
+                    Thread.ofVirtual().name("link-" + peer + "-prefer").start(() -> prefer(link));
+                }
+            }
             standing.remove(peer, link);
             log.info("The link to {} is down: {}.", peer, reason[0]);
             listeners.forEach(listener -> listener.down(link, reason[0]));

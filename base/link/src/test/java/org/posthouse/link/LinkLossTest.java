@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.TrustingAnybody;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Pem;
@@ -156,6 +157,24 @@ class LinkLossTest {
         pair.server = LinkServer.start(address, pair.node, pair.offered, pair.settings);
         assertThat(pair.links.await("node:n1", SOON).up()).isTrue();
         assertThat(pair.links.standing()).hasSize(1);
+    }
+
+    @Test
+    void aPeerIsFoundAtAnotherAddressAndKeptThereUntilItAnswersAtThePreferredOne() throws Exception {
+        InetSocketAddress preferred =
+                new InetSocketAddress(pair.server.address().getAddress(), FreePorts.one());
+        LinkSettings quick = new LinkSettings(SOON, Duration.ofSeconds(1), 1 << 16, 1 << 16, 1 << 16, 1, 1, false);
+        try (Links links = new Links(pair.frontEnd, new LinkServices(), quick)) {
+            links.seek(Map.of("node:n1", List.of(preferred, pair.server.address())));
+            Link first = links.await("node:n1", SOON);
+            links.peers(Map.of("node:n1", preferred));
+            assertThat(first.up()).isTrue();
+            try (LinkServer moved = LinkServer.start(preferred, pair.node, pair.offered, pair.settings)) {
+                Wait.until("the first link ends", () -> !first.up());
+                var second = (LinkConnection) links.await("node:n1", SOON);
+                assertThat(second.address()).isEqualTo(moved.address());
+            }
+        }
     }
 
     @Test

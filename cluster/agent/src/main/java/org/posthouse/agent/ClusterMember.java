@@ -18,6 +18,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.node.MembershipMachine;
+import org.posthouse.cluster.node.ReplayEnd;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.cluster.node.Seat;
 import org.posthouse.link.Link;
@@ -56,7 +57,7 @@ public final class ClusterMember implements AutoCloseable {
     private final Links links;
     private final Heartbeats heartbeats;
     private final Leases leases;
-    private final ClusterReplica replica = new ClusterReplica();
+    private final ClusterReplica replica = ClusterReplica.replaying();
     private final Runnable changed;
     private final ReentrantLock electing = new ReentrantLock();
     private final ReentrantLock joining = new ReentrantLock();
@@ -230,6 +231,8 @@ public final class ClusterMember implements AutoCloseable {
         told.member = opened;
         current = told;
         GroupMember.View view = opened.view();
+        replica.replayUntil(
+                new ReplayEnd(clusterId(), settings.node(), opened.self().incarnation(), view.committed()));
         if (view.leading()) {
             lead(view.term());
         }
@@ -279,6 +282,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private void lead(long term) {
+        replica.endReplay();
         InputLog inputs = new InputLog(settings.folder().resolve("agent").resolve("inputs"));
         CoordinatorLoop next =
                 new CoordinatorLoop(current.member, replica, heartbeats, leases, inputs, settings.forming(), term);

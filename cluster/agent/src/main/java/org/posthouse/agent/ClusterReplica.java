@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,11 +16,12 @@ import java.util.zip.CRC32C;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.node.AppliedImage;
+import org.posthouse.cluster.node.ReplayEnd;
 import org.posthouse.replication.Position;
 import org.posthouse.replication.ReplicatedState;
 
 /// The cluster group's state machine: keeps the image in memory, rebuilt at each start from the newest snapshot (one
-/// JSON file) and the log (a [Change] as JSON in each entry).
+/// JSON file) and the log (a [Change] as JSON in each entry). Until that replay has ended it shows no image.
 public final class ClusterReplica implements ReplicatedState {
     private static final String FILE = "image.json";
 
@@ -28,43 +30,97 @@ public final class ClusterReplica implements ReplicatedState {
     private final List<Consumer<ClusterImage>> listeners = new CopyOnWriteArrayList<>();
     private volatile AppliedImage image = AppliedImage.EMPTY; // set by the applying thread, and whoever opens
     private volatile Position applied = Position.START;
+    private final ReentrantLock telling = new ReentrantLock(); // keeps images in order for the listeners
+    private volatile boolean replaying;
+    private Optional<ReplayEnd> replayEnd = Optional.empty(); // under telling
+
+    /// A replica that shows each image that it makes.
+    ClusterReplica() {}
+
+    /// A running node's replica, which shows no image before [#replayUntil] or [#endReplay] lets it.
+    static ClusterReplica replaying() {
+        ClusterReplica replica = new ClusterReplica();
+        replica.replaying = true;
+        return replica;
+    }
 
     /// What an entry came to.
     record Answer(boolean accepted, long version) {}
 
-    /// See [AppliedImage#newest].
+    /// See [AppliedImage#newest]; empty during the replay.
     ClusterImage image() {
-        return image.newest();
+        return replaying ? ClusterImage.EMPTY : image.newest();
     }
 
-    /// Told of each new image, on the thread that applies: returns at once.
+    /// Says where the replay ends, which it may have already.
+    void replayUntil(ReplayEnd end) {
+        telling.lock();
+        try {
+            replayEnd = Optional.of(end);
+            checkReplay();
+        } finally {
+            telling.unlock();
+        }
+    }
+
+    private void checkReplay() {
+        if (!replaying) {
+            return;
+        }
+        telling.lock();
+        try {
+            if (replayEnd.isPresent() && replayEnd.get().reached(image.applied(), applied.index())) {
+                endReplay();
+            }
+        } finally {
+            telling.unlock();
+        }
+    }
+
+    /// Shows the image from now on, for it is known to be the present one.
+    void endReplay() {
+        if (!replaying) {
+            return;
+        }
+        telling.lock();
+        try {
+            if (replaying) {
+                replaying = false;
+                listeners.forEach(listener -> listener.accept(image.newest()));
+            }
+        } finally {
+            telling.unlock();
+        }
+    }
+
+    /// Told of each new image, one at a time and mostly on the thread that applies: returns at once.
     void listen(Consumer<ClusterImage> listener) {
         listeners.add(listener);
     }
 
-    /// Waits until the image has come up to a version.
+    /// Waits until the image has come up to a version that the coordinator has confirmed, which ends the replay.
     ///
     /// @return whether it has within the deadline
     boolean await(long version, Duration deadline) throws InterruptedException {
         long left = deadline.toNanos();
         lock.lock();
         try {
-            while (image().version() < version) {
+            while (image.newest().version() < version) {
                 if (left <= 0) {
                     return false;
                 }
                 left = changed.awaitNanos(left);
             }
-            return true;
         } finally {
             lock.unlock();
         }
+        endReplay();
+        return true;
     }
 
     @Override
     public Position open() {
-        publish(ClusterImage.EMPTY);
-        applied = Position.START;
+        publish(ClusterImage.EMPTY, Position.START);
         return applied;
     }
 
@@ -74,10 +130,7 @@ public final class ClusterReplica implements ReplicatedState {
         entry.get(bytes);
         try {
             ClusterImage.Applied result = image.applied().apply(Json.read(bytes, Change.class));
-            applied = position;
-            if (result.accepted()) {
-                publish(result.image());
-            }
+            publish(result.image(), position);
             return Json.bytes(new Answer(result.accepted(), result.image().version()));
         } catch (IOException e) {
             // Going on without this entry would make this node's image another one than the others'.
@@ -86,11 +139,18 @@ public final class ClusterReplica implements ReplicatedState {
         }
     }
 
-    private void publish(ClusterImage next) {
-        ClusterImage before = image();
-        image = image.with(next);
-        if (image().version() == before.version()) {
-            return;
+    private void publish(ClusterImage next, Position position) {
+        telling.lock();
+        try {
+            long before = image.newest().version();
+            image = image.with(next);
+            applied = position;
+            if (!replaying && next.version() > before) {
+                listeners.forEach(listener -> listener.accept(next));
+            }
+            checkReplay();
+        } finally {
+            telling.unlock();
         }
         lock.lock();
         try {
@@ -98,12 +158,12 @@ public final class ClusterReplica implements ReplicatedState {
         } finally {
             lock.unlock();
         }
-        listeners.forEach(listener -> listener.accept(next));
     }
 
     @Override
     public void advance(Position position) {
         applied = position;
+        checkReplay();
     }
 
     @Override
@@ -128,8 +188,7 @@ public final class ClusterReplica implements ReplicatedState {
     @Override
     public void restore(Path folder, Position position) throws IOException {
         ClusterImage restored = Json.read(Files.readAllBytes(folder.resolve(FILE)), ClusterImage.class);
-        applied = position;
-        publish(restored);
+        publish(restored, position);
     }
 
     @Override

@@ -102,7 +102,8 @@ public final class RouteAnnouncer implements LinkService {
     /// Sends what operators want of front ends to the listeners that want it, if it is something else than before;
     /// returns at once. To be called from one thread at a time.
     void publish(FrontEnds.Told now) {
-        if (!now.all().equals(frontEnds.all())) {
+        // The first one is sent even if it is empty: a front end may have missed the end of its drain.
+        if (frontEnds.version() == 0 || !now.all().equals(frontEnds.all())) {
             frontEnds = now;
             publish(now.line(), FRONT_ENDS_FIELD);
         }
@@ -111,7 +112,7 @@ public final class RouteAnnouncer implements LinkService {
     /// Sends who holds which public address to the listeners that want it, if it is something else than before;
     /// returns at once. To be called from one thread at a time.
     void publish(PublicAddresses.Told now) {
-        if (!now.all().equals(addresses.all())) {
+        if (addresses.version() == 0 || !now.all().equals(addresses.all())) {
             addresses = now;
             publish(now.line(), ADDRESSES_FIELD);
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,7 +81,13 @@ class NodeRecoveryTest {
             recover(cluster, "n1");
 
             cluster.start("n1");
+            List<ClusterImage> shown = new CopyOnWriteArrayList<>();
+            cluster.any().onImage(shown::add);
             cluster.await("vs1 online on n1 alone", () -> online(cluster, "vs1"));
+            assertThat(shown)
+                    .as("no image from before the recovery")
+                    .filteredOn(ClusterImage::created)
+                    .allMatch(one -> one.nodes().size() == 1);
             assertThat(cluster.messages("vs1")).isEqualTo(10);
             cluster.deliver("vs1", "alone");
             assertThat(cluster.messages("vs1")).isEqualTo(11);

@@ -25,6 +25,8 @@ public record FrontEndSetup(
         String hostName,
         String domain,
         boolean loginInClear) {
+    /// In its folder: the newest list of nodes that it was told.
+    public static final String KNOWN_NODES = "known-nodes";
 
     /// Certificates.
     public Path tls() {
