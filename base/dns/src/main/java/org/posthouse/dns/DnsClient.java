@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -24,7 +25,6 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.PTRRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
-import org.xbill.DNS.ResolverConfig;
 import org.xbill.DNS.ReverseMap;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
@@ -39,6 +39,7 @@ import org.xbill.DNS.Type;
 public final class DnsClient implements MailDns {
     private static final int ROUNDS = 2;
     private static final int ALIASES_MAX = 8;
+    private static final ResolvConf SYSTEM = new ResolvConf(Path.of("/etc/resolv.conf"), System::nanoTime);
 
     private final Supplier<List<InetSocketAddress>> servers;
     private final Duration patience;
@@ -56,9 +57,9 @@ public final class DnsClient implements MailDns {
         this.cache = cache;
     }
 
-    /// Those of `/etc/resolv.conf`.
+    /// Those that `/etc/resolv.conf` names now.
     public static List<InetSocketAddress> systemServers() {
-        return ResolverConfig.getCurrentConfig().servers();
+        return SYSTEM.servers();
     }
 
     /// @param setting `system`, `none`, or addresses with ports and commas between: `127.0.0.1:53,[::1]:53`
