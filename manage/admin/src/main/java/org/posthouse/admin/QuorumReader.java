@@ -22,7 +22,16 @@ final class QuorumReader {
         this.cluster = cluster;
     }
 
+    /// @throws Problem if this node is starting and has no image: it would know no user and no session
     Read read() {
+        Read read = newestOrLocal();
+        if (!read.quorum() && !read.image().created()) {
+            throw new Problem(503, "this node is still starting; try again");
+        }
+        return read;
+    }
+
+    private Read newestOrLocal() {
         if (!lost || within(probe().copy(), PROBE_MILLIS).quorum()) {
             Read read = within(ask(), PATIENCE_MILLIS);
             lost = !read.quorum();

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UpdateRegistry;
@@ -186,6 +187,23 @@ class AccessTest {
         Wait.until("the quorum is noticed", () -> role(enrolled.session()).orElseThrow() == Role.CLUSTER);
         assertThat(role(during)).contains(Role.READ_ONLY);
         assertThatThrownBy(() -> signIn(cluster.n2, code())).hasMessageContaining("has been used");
+    }
+
+    @Test
+    void aStartingNodeJudgesNoPasswordOrSessionAndCountsNoFailure() throws IOException {
+        String session = cluster.n1.signIn().withPassword(BOB, PASSWORD, HERE).secret();
+        ClusterImage image = cluster.image;
+        cluster.image = ClusterImage.EMPTY;
+        cluster.quorum = false;
+        assertThatThrownBy(() -> role(session)).hasMessageContaining("still starting");
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThatThrownBy(() -> signIn(BOB)).hasMessageContaining("still starting");
+        }
+
+        cluster.image = image;
+        cluster.quorum = true;
+        Wait.until("the quorum is noticed", () -> cluster.n1.reader.read().quorum());
+        assertThat(signIn(BOB)).isNotEmpty();
     }
 
     @Test

@@ -169,11 +169,22 @@ public final class Directory {
     }
 
     /// With what a client makes its SCRAM proof. A user that does not exist has a salt too, always the same.
-    public ScramSalt salt(String name) {
+    ///
+    /// @throws IOException if this node has no directory yet: with a wrong salt, the right password would be
+    // refused
+    public ScramSalt salt(String name) throws IOException {
+        awaitDirectory();
         Optional<User> user = user(local.get(), name);
         return user.flatMap(known -> StoredPassword.parse(known.passwordHash()).scram())
                 .map(ScramCredential::salt)
                 .orElseGet(() -> ScramCredential.saltOf(cluster.get(), canonical(user, name)));
+    }
+
+    /// A node that is starting has an empty directory, and knows neither the cluster's id nor its providers.
+    private void awaitDirectory() throws IOException {
+        if (local.get().domains().isEmpty()) {
+            DirectoryImage _ = newest.read();
+        }
     }
 
     private static String canonical(Optional<User> user, String name) {
@@ -188,6 +199,7 @@ public final class Directory {
     /// @throws IOException if the answer would be negative and the newest image cannot be had: try again later
     public LogIn logIn(String name, Secret secret) throws IOException {
         if (secret instanceof Secret.BearerToken(String token)) {
+            awaitDirectory();
             Optional<String> issuedFor = AppPasswordIndex.mayBeOne(token) ? appPasswordOwner(token) : Optional.empty();
             issuedFor = issuedFor.or(() -> tokens.user(token));
             return issuedFor.isEmpty() ? new LogIn.Refused() : logInByToken(name, issuedFor.get());

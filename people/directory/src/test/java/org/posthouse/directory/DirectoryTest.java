@@ -179,6 +179,33 @@ class DirectoryTest {
     }
 
     @Test
+    void aStartingNodeGivesNoSaltAndRefusesNoToken() {
+        Directory directory = new Directory(
+                DirectoryTest::empty,
+                () -> {
+                    throw new IOException("n1 is still starting");
+                },
+                verifier,
+                () -> "",
+                TokenVerifier.NONE);
+        assertThatThrownBy(() -> directory.salt("user1@example.org")).hasMessageContaining("starting");
+        assertThatThrownBy(() -> directory.logIn("", new Secret.BearerToken("a.b.c")))
+                .hasMessageContaining("starting");
+    }
+
+    @Test
+    void aStartingNodeGivesTheSaltOfItsCluster() throws IOException {
+        AtomicReference<String> cluster = new AtomicReference<>("");
+        Directory.Newest newest = () -> {
+            cluster.set("cluster");
+            return sample();
+        };
+        Directory directory = new Directory(DirectoryTest::empty, newest, verifier, cluster::get, TokenVerifier.NONE);
+        assertThat(directory.salt("user1@example.org"))
+                .isEqualTo(ScramCredential.saltOf("cluster", "user1@example.org"));
+    }
+
+    @Test
     void withoutANewestImageThereIsNoNegativeAnswer() throws IOException {
         Directory directory = new Directory(
                 DirectoryTest::sample,

@@ -553,7 +553,7 @@ public final class MailServices {
             }
 
             @Override
-            public ScramSalt salt(String user) {
+            public ScramSalt salt(String user) throws IOException {
                 return directory.salt(user);
             }
         };

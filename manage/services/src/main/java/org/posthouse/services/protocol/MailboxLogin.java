@@ -89,7 +89,7 @@ public record MailboxLogin(
     }
 
     @Override
-    public ScramSalt salt(String user) {
+    public ScramSalt salt(String user) throws IOException {
         return directory.salt(user);
     }
 
