@@ -61,6 +61,7 @@ final class HeartbeatCodec {
                 heartbeat.featureLevel(),
                 heartbeat.lease(),
                 heartbeat.outdated(),
-                heartbeat.disk());
+                heartbeat.disk(),
+                heartbeat.reach());
     }
 }

@@ -73,6 +73,7 @@ public final class NodeAgent implements AutoCloseable {
     private final long started = Heartbeats.millis();
     private final long process = System.currentTimeMillis();
     private final FrontEndTable frontEnds = new FrontEndTable(Heartbeats::millis);
+    private final ReachReader reach = new ReachReader();
     private final DiskWatch disk;
     private final FormatHold formatHold;
     private final NodeMemory remembered;
@@ -331,7 +332,7 @@ public final class NodeAgent implements AutoCloseable {
         cluster.view()
                 .flatMap(replica -> replica.membership(new TreeMap<>()))
                 .ifPresent(membership -> groups.put(ClusterImage.CLUSTER_GROUP, membership));
-        return new Facts.Heartbeat(
+        var heartbeat = new Facts.Heartbeat(
                         settings.node(),
                         remembered.incarnation(),
                         process,
@@ -340,6 +341,7 @@ public final class NodeAgent implements AutoCloseable {
                         formatHold.level(),
                         leases.say(groups))
                 .with(disk.told());
+        return reach.addTo(heartbeat, image(), links, host);
     }
 
     private void imageChanged(ClusterImage image) {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -70,6 +71,8 @@ final class TestCluster implements AutoCloseable {
     final UUID id = UUID.randomUUID();
     /// Nodes that are in another cluster than they were, by name.
     final Map<String, UUID> ids = new ConcurrentHashMap<>();
+    /// Nodes that are started with another replication port than the others know.
+    final Set<String> deaf = ConcurrentHashMap.newKeySet();
     /// Who decides, if not the coordinator; for nodes that are started from now on.
     Optional<OwnershipAuthority> ownershipAuthority = Optional.empty();
     /// For nodes that are started from now on. All nodes share this process and, in a build, a busy machine.
@@ -149,7 +152,7 @@ final class TestCluster implements AutoCloseable {
                 name,
                 own,
                 self.host(),
-                self.replicationPort(),
+                deaf.contains(name) ? FreePorts.one() : self.replicationPort(),
                 self.linkPort(),
                 identities.get(name),
                 new LinkServices(),

@@ -58,6 +58,25 @@ class ThreeNodesTest {
     }
 
     @Test
+    void aReplicaThatSendsHeartbeatsButGetsNoEntriesIsNotSafe() throws Exception {
+        cluster.stop("n3");
+        cluster.deaf.add("n3");
+        try {
+            cluster.start("n3");
+            String cut = "cannot reach n3 on its replication port (127.0.0.1:"
+                    + cluster.image().nodes().get("n3").replicationPort() + ")";
+            cluster.awaitStatus(cut, status -> status.virtualServers().stream()
+                    .anyMatch(server ->
+                            !server.survivesOwnerLoss() && server.reason().contains(cut)));
+        } finally {
+            cluster.deaf.clear();
+            cluster.stop("n3");
+            cluster.start("n3");
+        }
+        cluster.awaitWhole("vs1", "vs2");
+    }
+
+    @Test
     void replicaConditionsAreSentOnlyOnRequest() throws Exception {
         Link link = cluster.operator("n1");
         cluster.await(

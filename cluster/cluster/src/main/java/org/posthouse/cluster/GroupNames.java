@@ -35,6 +35,7 @@ import org.posthouse.cluster.change.UserImportCommand;
 import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.moves.MailMoves;
+import org.posthouse.cluster.node.Reach;
 
 /// Virtual servers that were renamed.
 ///
@@ -129,24 +130,29 @@ public final class GroupNames {
         return new Facts(nodes, facts.watchedMillis(), facts.settling(), facts.frontEnds());
     }
 
-    /// What is told of storage groups that do not count any more is left out: another may have the name now.
     private Facts.Heartbeat on(Facts.Heartbeat heartbeat) {
-        SortedMap<String, Facts.Membership> groups = new TreeMap<>();
-        heartbeat.groups().forEach((group, membership) -> {
-            if (image.replicas(group).isPresent()) {
-                groups.put(name(group), membership);
-            }
-        });
         return new Facts.Heartbeat(
                 heartbeat.node(),
                 heartbeat.incarnation(),
                 heartbeat.process(),
                 heartbeat.processAgeMillis(),
-                groups,
+                on(heartbeat.groups()),
                 heartbeat.featureLevel(),
                 heartbeat.lease(),
                 heartbeat.outdated(),
-                heartbeat.disk());
+                heartbeat.disk(),
+                heartbeat.reach().map(reach -> new Reach(reach.link(), reach.replication(), on(reach.entries()))));
+    }
+
+    /// What is told of storage groups that do not count any more is left out: another may have the name now.
+    private <T> SortedMap<String, T> on(SortedMap<String, T> byGroup) {
+        SortedMap<String, T> named = new TreeMap<>();
+        byGroup.forEach((group, told) -> {
+            if (image.replicas(group).isPresent()) {
+                named.put(name(group), told);
+            }
+        });
+        return named;
     }
 
     /// A command in operators' names: nodes give theirs in storage groups'.

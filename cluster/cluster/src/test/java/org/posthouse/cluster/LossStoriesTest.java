@@ -79,7 +79,8 @@ class LossStoriesTest extends ModelStories {
             Facts.Heartbeat was = last.heartbeat();
             SortedMap<String, Facts.Membership> groups = new TreeMap<>(was.groups());
             groups.computeIfPresent("vs1", (_, own) -> at(own, name.equals(node) ? applied : 4));
-            var told = new Facts.Heartbeat(name, was.incarnation(), 1, 1, groups, was.featureLevel(), was.lease());
+            var told = new Facts.Heartbeat(name, was.incarnation(), 1, 1, groups, was.featureLevel(), was.lease())
+                    .reaching(was.reach());
             heard.put(name, new Facts.Heard(0, told));
         });
         return Survival.of(cluster.image, new Facts(heard, 0, false), "vs1");

@@ -17,6 +17,7 @@ import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.node.HeartbeatExchange;
 import org.posthouse.cluster.node.LeaseWord;
 import org.posthouse.cluster.node.NodeDecisions;
+import org.posthouse.cluster.node.Reach;
 import org.posthouse.cluster.node.Seat;
 
 /// A cluster in one thread on made-up time, for stories about the rules: each [ModelNode] runs the real machines, Raft
@@ -31,6 +32,8 @@ public final class ModelCluster {
     final List<Command> submitted = new ArrayList<>();
     /// What fails for good wherever it is brought online: `vs1/imap@n1`.
     final TreeSet<String> broken = new TreeSet<>();
+    /// Connections that nodes report as failing: `n1>n2 replication`, `n1>n2 link`.
+    final TreeSet<String> blocked = new TreeSet<>();
     /// Which shared folders cannot be taken over where: `vs3@n2`.
     final TreeSet<String> unmounted = new TreeSet<>();
     /// Shared folders that can be taken over, but not opened.
@@ -269,7 +272,25 @@ public final class ModelCluster {
                         memberships,
                         ClusterImage.FEATURE_LEVEL,
                         new LeaseWord(now, new TreeMap<>()))
-                .with(Optional.ofNullable(disks.get(node.name)));
+                .with(Optional.ofNullable(disks.get(node.name)))
+                .reaching(Optional.of(reach(node.name, memberships)));
+    }
+
+    /// A node reaches all others but those that are [#blocked].
+    private Reach reach(String from, SortedMap<String, Facts.Membership> memberships) {
+        SortedMap<String, Boolean> link = new TreeMap<>();
+        SortedMap<String, Boolean> replication = new TreeMap<>();
+        for (String to : image.nodes().keySet()) {
+            link.put(to, !blocked.contains(from + ">" + to + " link"));
+            replication.put(to, !blocked.contains(from + ">" + to + " replication"));
+        }
+        SortedMap<String, SortedMap<String, Boolean>> entries = new TreeMap<>();
+        memberships.forEach((group, membership) -> {
+            if (membership.leading()) {
+                entries.put(group, replication);
+            }
+        });
+        return new Reach(link, replication, entries);
     }
 
     private ResourceState state(ModelNode node, VirtualServer server, VirtualServer.Resource resource) {

@@ -422,14 +422,17 @@ public final class HostedGroup implements GroupMember, GroupMachine.Events {
         return now == null ? List.of() : now.membership().followers();
     }
 
-    void returned(String node) {
+    /// Empty while this member is out of service.
+    List<Member> members() {
         GroupServer now = running;
-        if (now != null && !closed) {
-            now.membership().members().stream()
-                    .map(Member::id)
-                    .filter(id -> id.node().equals(node))
-                    .forEach(id -> rpc.reconnect(RaftIds.peer(id), RETURNED_RECONNECT));
-        }
+        return now == null || closed ? List.of() : now.membership().members();
+    }
+
+    void returned(String node) {
+        members().stream()
+                .map(Member::id)
+                .filter(id -> id.node().equals(node))
+                .forEach(id -> rpc.reconnect(RaftIds.peer(id), RETURNED_RECONNECT));
     }
 
     /// For the watchdog. Takes no lock.

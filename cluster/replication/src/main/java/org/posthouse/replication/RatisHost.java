@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,7 @@ public final class RatisHost implements ReplicationHost {
     private final ScheduledExecutorService timer;
     private final LeaderWatchdog watchdog;
     private final SilenceWatch silence;
+    private final PortWatch ports;
     private final Map<GroupName, HostedGroup> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -55,6 +57,9 @@ public final class RatisHost implements ReplicationHost {
                 TIDY_MILLIS,
                 TIDY_MILLIS,
                 TimeUnit.MILLISECONDS);
+        ports = new PortWatch(settings.node(), rpc);
+        var _ = timer.scheduleWithFixedDelay(
+                () -> ports.tick(groups.values()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         watchdog = LeaderWatchdog.start(groups::values, settings);
         silence = SilenceWatch.start(groups::values, settings.limits());
     }
@@ -73,6 +78,18 @@ public final class RatisHost implements ReplicationHost {
     /// The port on which this host listens.
     public int port() {
         return rpc.port();
+    }
+
+    /// For each node that shares a group with this host, whether its replication port answers now.
+    public SortedMap<String, Boolean> answering() {
+        return ports.answering();
+    }
+
+    /// What this host knows of a group's other members; empty unless it leads.
+    public List<GroupMember.Follower> followers(GroupName group) {
+        return Optional.ofNullable(groups.get(group))
+                .map(HostedGroup::followers)
+                .orElse(List.of());
     }
 
     /// How calls of other hosts come in.

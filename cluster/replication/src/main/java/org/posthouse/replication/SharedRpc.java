@@ -90,8 +90,10 @@ public final class SharedRpc implements ServerFactory {
     private final HeartbeatBatcher batcher;
     private final GrpcServicesImpl grpc;
     private final Duration silentAfter;
+    private final String node;
 
     private SharedRpc(Settings settings) throws IOException {
+        node = settings.node();
         silentAfter = settings.limits().electionMin();
         Parameters parameters = new Parameters();
         if (settings.tls().isPresent()) {
@@ -166,6 +168,18 @@ public final class SharedRpc implements ServerFactory {
     /// Whether the caller is to greet a peer now. All groups share the connection, so one greeting is enough.
     public boolean claimGreeting(RaftPeerId peer) {
         return claim(greeted, peer, GREET_AGAIN);
+    }
+
+    /// Asks for no vote, in no group: so a connection to this peer is made, and kept. Blocks for a second at most.
+    ///
+    /// @throws IOException or StatusRuntimeException if it does not answer, or another node has its address
+    public void greet(MemberId from, RaftPeerId peer) throws IOException {
+        var _ = grpc.requestVote(RequestVoteRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(RaftIds.peer(from).toByteString())
+                        .setReplyId(peer.toByteString()))
+                .setPreVote(true)
+                .build());
     }
 
     /// True for one caller in each pause.
@@ -407,19 +421,6 @@ public final class SharedRpc implements ServerFactory {
             }
         }
 
-        /// Asks for no vote, in no group: so a connection to this peer is made, and kept. Blocks for a second at
-        /// most.
-        ///
-        /// @throws IOException or StatusRuntimeException if it does not answer
-        public void greet(MemberId from, RaftPeerId peer) throws IOException {
-            var _ = grpc.requestVote(RequestVoteRequestProto.newBuilder()
-                    .setServerRequest(RaftRpcRequestProto.newBuilder()
-                            .setRequestorId(RaftIds.peer(from).toByteString())
-                            .setReplyId(peer.toByteString()))
-                    .setPreVote(true)
-                    .build());
-        }
-
         @Override
         public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
             return grpc.appendEntries(request);
@@ -440,6 +441,11 @@ public final class SharedRpc implements ServerFactory {
     /// One in no group is a greeting.
     RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         if (!request.getServerRequest().hasRaftGroupId()) {
+            MemberId meant =
+                    RaftIds.member(RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
+            if (!meant.node().equals(node)) {
+                throw new GroupMismatchException(meant + " is not here; this is " + node);
+            }
             return RequestVoteReplyProto.getDefaultInstance();
         }
         EntryReceiver receiver = receiverOf(request.getServerRequest());

@@ -29,6 +29,7 @@ final class Agent {
     private final SortedMap<String, Hosted> hosted = new TreeMap<>();
     private final HeartbeatExchange heartbeats;
     private final NodeLease lease = new NodeLease();
+    private final SimReach reach = new SimReach();
     private final SimMembership membership;
     private final SimDuties duties;
     private final CoordinatorClient client;
@@ -190,7 +191,7 @@ final class Agent {
         SortedMap<String, Facts.Membership> groups = new TreeMap<>();
         replicas().forEach((name, view) -> view.membership(resources(name, view))
                 .ifPresent(told -> groups.put(name, told)));
-        return new Facts.Heartbeat(
+        var heartbeat = new Facts.Heartbeat(
                 node.name,
                 node.disk().incarnation,
                 node.process(),
@@ -198,6 +199,7 @@ final class Agent {
                 groups,
                 ClusterImage.FEATURE_LEVEL,
                 lease.say(Facts.open(groups), node.boot()));
+        return reach.addTo(heartbeat, this);
     }
 
     /// A resource runs where its virtual server is open, unless it is not wanted or broken there.

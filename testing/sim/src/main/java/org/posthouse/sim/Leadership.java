@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.node.ReachWatch;
 import org.posthouse.cluster.node.Seat;
 
 /// What a member of a Raft group does while it leads, in one term.
@@ -48,6 +49,7 @@ final class Leadership {
         private int next;
         private int match;
         private boolean awaiting;
+        private long answeredAt;
         private long sentAnswered = Long.MIN_VALUE / 2;
     }
 
@@ -70,6 +72,13 @@ final class Leadership {
 
     boolean ready() {
         return ready;
+    }
+
+    List<ReachWatch.Follower> followers() {
+        List<ReachWatch.Follower> all = new ArrayList<>();
+        followers.forEach((id, one) -> all.add(new ReachWatch.Follower(
+                id.node(), id.incarnation(), one.match == 0 ? -1 : one.match, node.mono() - one.answeredAt)));
+        return all;
     }
 
     void end() {
@@ -228,6 +237,7 @@ final class Leadership {
             return;
         }
         follower.awaiting = false;
+        follower.answeredAt = node.mono();
         follower.sentAnswered = Math.max(follower.sentAnswered, sent);
         if (taken) {
             follower.match = Math.max(follower.match, index);

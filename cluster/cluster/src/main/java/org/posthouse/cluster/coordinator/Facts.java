@@ -15,6 +15,7 @@ import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.node.LeaseWord;
+import org.posthouse.cluster.node.Reach;
 import org.posthouse.cluster.node.Seat;
 
 /// What a coordinator knows at a tick of what really is, from heartbeats.
@@ -81,6 +82,7 @@ public record Facts(
     /// @param lease what it says of the node lease
     /// @param outdated by the coordinator alone: nodes that go by other incarnations than they were given last
     /// @param disk how its disk is; empty from earlier releases, and to them
+    /// @param reach whom it reaches; empty from earlier releases, and to them
     public record Heartbeat(
             String node,
             int incarnation,
@@ -90,11 +92,13 @@ public record Facts(
             int featureLevel,
             LeaseWord lease,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Given> outdated,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Disk> disk) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Disk> disk,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Reach> reach) {
 
         public Heartbeat {
             outdated = outdated == null ? Collections.emptySortedMap() : outdated; // there hardly ever are any
             disk = disk == null ? Optional.empty() : disk;
+            reach = reach == null ? Optional.empty() : reach;
         }
 
         /// One in which no node is said to be outdated, and nothing of the disk.
@@ -115,19 +119,26 @@ public record Facts(
                     featureLevel,
                     lease,
                     Collections.emptySortedMap(),
+                    Optional.empty(),
                     Optional.empty());
         }
 
         /// The same, by the coordinator.
         public Heartbeat telling(SortedMap<String, Given> nodes) {
             return new Heartbeat(
-                    node, incarnation, process, processAgeMillis, groups, featureLevel, lease, nodes, disk);
+                    node, incarnation, process, processAgeMillis, groups, featureLevel, lease, nodes, disk, reach);
         }
 
         /// The same with how the disk is.
         public Heartbeat with(Optional<Disk> how) {
             return new Heartbeat(
-                    node, incarnation, process, processAgeMillis, groups, featureLevel, lease, outdated, how);
+                    node, incarnation, process, processAgeMillis, groups, featureLevel, lease, outdated, how, reach);
+        }
+
+        /// A copy that tells whom the node reaches.
+        public Heartbeat reaching(Optional<Reach> whom) {
+            return new Heartbeat(
+                    node, incarnation, process, processAgeMillis, groups, featureLevel, lease, outdated, disk, whom);
         }
     }
 
@@ -252,12 +263,22 @@ public record Facts(
                 .orElse(false);
     }
 
-    /// Whether a node's replica is known to lag so much that catching up may take long.
+    /// Whether the group's leader has tried for seconds in vain to get entries to a node's replica.
+    boolean unreached(String group, String node) {
+        return nodes.values().stream()
+                .filter(heard -> heard.ageMillis() <= DOWN_AFTER_MILLIS)
+                .flatMap(heard -> heard.heartbeat().reach().stream())
+                .map(reach -> reach.entries().get(group))
+                .anyMatch(followers -> followers != null && !followers.getOrDefault(node, true));
+    }
+
+    /// Whether a node's replica is known to need long to catch up: it lags much, or entries do not reach it.
     boolean farBehind(String group, String node) {
         long committed = leader(group).map(Membership::committed).orElse(0L);
-        return membership(group, node)
-                .filter(own -> committed - own.applied() > FAR_BEHIND_ENTRIES)
-                .isPresent();
+        return unreached(group, node)
+                || membership(group, node)
+                        .filter(own -> committed - own.applied() > FAR_BEHIND_ENTRIES)
+                        .isPresent();
     }
 
     /// Whether a replica's own applied index has come up to what the leader has committed. One that has applied

@@ -153,7 +153,8 @@ final class OwnerPlanner {
         if (able && Disks.well(draft.image(), heir.get())) {
             if (draft.facts.farBehind(name, heir.get())) {
                 next(draft, server, node -> Disks.well(draft.image(), node))
-                        .ifPresent(node -> draft.permit(name, owner, Optional.of(node), catchingUp(heir.get())));
+                        .ifPresent(node ->
+                                draft.permit(name, owner, Optional.of(node), catchingUp(draft, name, heir.get())));
             }
             return;
         }
@@ -172,8 +173,8 @@ final class OwnerPlanner {
         dropHeirWithoutRoom(draft, name);
     }
 
-    private static String catchingUp(String node) {
-        return node + " is still catching up";
+    private static String catchingUp(Draft draft, String name, String node) {
+        return draft.facts.unreached(name, node) ? "entries do not reach " + node : node + " is still catching up";
     }
 
     /// An heir that is only away keeps the place: when it returns, nothing has to be planned anew.
@@ -269,7 +270,7 @@ final class OwnerPlanner {
         }
         if (draft.facts.farBehind(name, target.name())) {
             if (draft.now - move.since() > MOVE_MILLIS_MAX) {
-                draft.add(new Event.MoveEnded(name, false, catchingUp(target.name())));
+                draft.add(new Event.MoveEnded(name, false, catchingUp(draft, name, target.name())));
             }
         } else if (!server.permission().permits(target.name())) {
             draft.permit(

@@ -37,9 +37,14 @@ public record SiteSurvival(
     ///
     /// @param frontEndsUp the names of those that run
     public static List<SiteSurvival> of(ClusterImage image, Facts facts, Collection<String> frontEndsUp) {
+        Connections connections = new Connections(image, facts);
+        List<Connections.Cut> cuts = connections.cuts();
         return all(
                 image,
-                (group, replica) -> Quorum.lives(image, facts, group, replica) && facts.caughtUp(group, replica),
+                (group, replica) -> Quorum.lives(image, facts, group, replica)
+                        && facts.caughtUp(group, replica)
+                        && connections.getsEntries(group, replica.node()),
+                cuts,
                 frontEndsUp);
     }
 
@@ -49,21 +54,26 @@ public record SiteSurvival(
                 image,
                 (_, replica) ->
                         !replica.lost() && image.nodes().get(replica.node()).up(),
+                List.of(),
                 frontEndsUp);
     }
 
     private static List<SiteSurvival> all(
-            ClusterImage image, BiPredicate<String, Replica> ready, Collection<String> frontEndsUp) {
+            ClusterImage image,
+            BiPredicate<String, Replica> ready,
+            List<Connections.Cut> cuts,
+            Collection<String> frontEndsUp) {
         SortedSet<String> sites = new TreeSet<>(image.frontEnds().sites().values());
         image.nodes().values().forEach(node -> sites.add(node.site()));
         sites.remove("");
         return sites.stream()
-                .map(site -> new Loss(image, ready, site).judge(frontEndsUp))
+                .map(site -> new Loss(image, ready, cuts, site).judge(frontEndsUp))
                 .toList();
     }
 
     /// @param ready whether a replica of a group could vote now
-    private record Loss(ClusterImage image, BiPredicate<String, Replica> ready, String site) {
+    private record Loss(
+            ClusterImage image, BiPredicate<String, Replica> ready, List<Connections.Cut> cuts, String site) {
 
         SiteSurvival judge(Collection<String> frontEndsUp) {
             List<Node> nodes = image.nodes().values().stream()
@@ -78,6 +88,9 @@ public record SiteSurvival(
                 problems.add(unplaced(missing, "--node"));
             } else if (!nodes.isEmpty()) {
                 problems.addAll(ofGroups());
+                cuts.stream()
+                        .filter(cut -> survives(cut.from()) && survives(cut.to()))
+                        .forEach(cut -> problems.add(new Problem(cut.text(), "Let that connection through.")));
             }
             if (!frontEnds.isEmpty() || nodes.stream().anyMatch(Node::counts)) {
                 ofFrontEnds(frontEndsUp).ifPresent(problems::add);
@@ -213,6 +226,10 @@ public record SiteSurvival(
                                     "no front end runs in another site",
                                     "Start one there, or add one: 'posthouse front-end admit NAME --site SITE'.")
                             : unplaced(others, "--front-end"));
+        }
+
+        private boolean survives(String node) {
+            return !inside(node) && image.nodes().get(node).counts();
         }
 
         private boolean inside(String node) {

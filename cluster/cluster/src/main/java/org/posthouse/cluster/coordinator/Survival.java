@@ -1,5 +1,6 @@
 package org.posthouse.cluster.coordinator;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,9 +19,9 @@ import org.posthouse.cluster.node.Seat;
 /// @param reason what is missing; `""` if it survives
 public record Survival(boolean survives, String reason) {
 
-    /// Says it from what is known now: the heir must live, vote, have caught up and have room, and without the owner a
-    /// majority that has caught up must remain; while votes are being changed, of those that still count
-    /// and of those that are to count.
+    /// Says it from what is known now. The heir must live, vote, have room, have caught up and get entries. Without
+    /// the owner a majority of such replicas must remain that reach the heir; while votes are being changed, of
+    /// those that count now and of those that will. The cluster group's survivors must reach each other too.
     public static Survival of(ClusterImage image, Facts facts, String virtualServer) {
         VirtualServer server = image.virtualServers().get(virtualServer);
         String owner = server.permission().owner();
@@ -38,33 +39,94 @@ public record Survival(boolean survives, String reason) {
         if (!OwnerPlanner.canTakeOver(image, facts, server, node.name())) {
             return no("its heir " + node.name() + " cannot take it over as it is");
         }
-        if (server.shared().isPresent()) {
-            return new Survival(true, "");
-        }
-        Replica replica = server.replicas().of(node).orElseThrow();
-        if (!facts.caughtUp(virtualServer, replica)) {
-            return no("its heir " + node.name() + " has not caught up");
-        }
-        Optional<String> witness = Witness.tooLateFor(image, facts, virtualServer, replica);
-        if (witness.isPresent()) {
-            return no("its heir " + node.name() + " lacks what is gone from the log of the witness " + witness.get());
-        }
-        List<Replica> voters = server.replicas().voters();
-        if (!majorityWithoutOwner(image, facts, server, voters)
-                || !majorityWithoutOwner(image, facts, server, inForce(facts, server))) {
-            return no("without " + owner + " too few of its replicas would remain; "
-                    + remedy(image, facts, server, voters));
-        }
-        return new Survival(true, "");
+        Connections connections = new Connections(image, facts);
+        Optional<String> obstacle =
+                server.shared().isPresent() ? Optional.empty() : inStorageGroup(connections, server, node);
+        return obstacle.or(() -> inClusterGroup(connections, server, node.name()))
+                .map(Survival::no)
+                .orElse(new Survival(true, ""));
     }
 
-    private static boolean majorityWithoutOwner(
-            ClusterImage image, Facts facts, VirtualServer server, List<Replica> voters) {
-        List<Replica> without = voters.stream()
-                .filter(voter -> !voter.node().equals(server.permission().owner()))
-                .filter(voter -> facts.caughtUp(server.name(), voter))
+    private static Optional<String> inStorageGroup(Connections connections, VirtualServer server, Node heir) {
+        Facts facts = connections.facts();
+        Replica replica = server.replicas().of(heir).orElseThrow();
+        boolean caughtUp = facts.caughtUp(server.name(), replica);
+        if (!caughtUp || !connections.getsEntries(server.name(), heir.name())) {
+            return Optional.of(connections
+                    .blocked(server.name(), heir.name())
+                    .map(cut -> "its heir gets no entries: " + cut)
+                    .orElse("its heir " + heir.name()
+                            + (caughtUp ? " acknowledges no entries" : " has not caught up")));
+        }
+        return Witness.tooLateFor(connections.image(), facts, server.name(), replica)
+                .map(witness ->
+                        "its heir " + heir.name() + " lacks what is gone from the log of the witness " + witness)
+                .or(() -> noMajority(connections, server, server.replicas().voters()))
+                .or(() -> noMajority(connections, server, inForce(facts, server)));
+    }
+
+    /// Why these voters would not elect the heir once the owner is lost; empty if they would.
+    private static Optional<String> noMajority(Connections connections, VirtualServer server, List<Replica> voters) {
+        ClusterImage image = connections.image();
+        Facts facts = connections.facts();
+        String owner = server.permission().owner();
+        String heir = server.permission().heir().orElseThrow();
+        List<String> obstacles = new ArrayList<>();
+        int ready = 0;
+        for (Replica voter : voters) {
+            if (voter.node().equals(owner) || !Quorum.lives(image, facts, server.name(), voter)) {
+                continue;
+            }
+            Optional<String> apart = connections.apart(heir, voter.node());
+            if (!facts.caughtUp(server.name(), voter) || !connections.getsEntries(server.name(), voter.node())) {
+                connections.blocked(server.name(), voter.node()).ifPresent(obstacles::add);
+            } else if (apart.isPresent()) {
+                obstacles.add(apart.get());
+            } else {
+                ready++;
+            }
+        }
+        if (ready >= Quorum.needed(voters.size())) {
+            return Optional.empty();
+        }
+        return Optional.of("without " + owner + " too few of its replicas would remain; "
+                + (obstacles.isEmpty()
+                        ? remedy(image, facts, server, server.replicas().voters())
+                        : obstacles.getFirst()));
+    }
+
+    /// The heir must learn that it is the heir, and the voters that remain must be able to elect a coordinator that it
+    /// reaches. Where too few remain anyway, only a takeover in shared mode depends on that.
+    private static Optional<String> inClusterGroup(Connections connections, VirtualServer server, String heir) {
+        String group = ClusterImage.CLUSTER_GROUP;
+        if (connections.leader(group).isPresent() && !connections.getsEntries(group, heir)) {
+            return Optional.of("its heir " + heir + " gets no changes of the configuration"
+                    + connections.blocked(group, heir).map(cut -> ": " + cut).orElse(" yet"));
+        }
+        String owner = server.permission().owner();
+        List<Replica> voters = connections.image().clusterGroup().voters();
+        int needed = Quorum.needed(voters.size());
+        List<String> survivors = voters.stream()
+                .filter(voter -> Quorum.lives(connections.image(), connections.facts(), group, voter))
+                .map(Replica::node)
+                .filter(node -> !node.equals(owner))
                 .toList();
-        return Quorum.living(image, facts, server.name(), without) >= Quorum.needed(voters.size());
+        String without = "without " + owner + " the cluster would have no majority";
+        if (survivors.size() < needed) {
+            return server.shared().map(_ -> without + ", which a takeover in shared mode needs");
+        }
+        List<String> obstacles = new ArrayList<>();
+        for (String candidate : survivors) {
+            List<String> cuts = survivors.stream()
+                    .flatMap(voter -> connections.apart(candidate, voter).stream())
+                    .toList();
+            Optional<String> fromHeir = connections.apart(candidate, heir);
+            if (survivors.size() - cuts.size() >= needed && fromHeir.isEmpty()) {
+                return Optional.empty();
+            }
+            obstacles.add(fromHeir.orElseGet(cuts::getFirst));
+        }
+        return Optional.of(without + " that its heir reaches; " + obstacles.getFirst());
     }
 
     /// The voters by which its Raft group goes now. The image has those that are wanted: the group follows when it can.

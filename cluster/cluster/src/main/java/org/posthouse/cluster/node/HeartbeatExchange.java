@@ -78,7 +78,8 @@ public final class HeartbeatExchange {
                         groups,
                         own.featureLevel(),
                         own.lease())
-                .with(image.featureLevel() >= Disk.LEVEL ? own.disk() : Optional.empty());
+                .with(image.featureLevel() >= Disk.LEVEL ? own.disk() : Optional.empty())
+                .reaching(image.featureLevel() >= ClusterImage.ACCIDENTS_LEVEL ? own.reach() : Optional.empty());
     }
 
     /// A heartbeat has arrived.

@@ -245,7 +245,7 @@ public final class Succession {
 
     private void greet(RaftPeerId peer) {
         try {
-            ((SharedRpc.Share) server.getServerRpc()).greet(self, peer);
+            ((SharedRpc.Share) server.getServerRpc()).rpc().greet(self, peer);
         } catch (IOException | StatusRuntimeException e) {
             LOG.debug("{}: {} does not answer", group, peer, e); // What is to be done about it others do.
         }

@@ -1,0 +1,133 @@
+package org.posthouse.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.node.HeartbeatExchange;
+
+/// Nodes that send heartbeats, but cannot reach each other on one port.
+class ReachStoriesTest extends ModelStories {
+    private String owner;
+    private String heir;
+    private String third;
+
+    private void begin(int nodes, int virtualServers) {
+        cluster = new ModelCluster(7, nodes, virtualServers);
+        steps(200);
+        owner = server("vs1").permission().owner();
+        heir = heir();
+        third = server("vs1").replicas().votingNodes().stream()
+                .filter(node -> !List.of(owner, heir).contains(node))
+                .findFirst()
+                .orElseThrow();
+        assertThat(survives("vs1")).isTrue();
+    }
+
+    private String heir() {
+        return server("vs1").permission().heir().orElseThrow();
+    }
+
+    private void block(String from, String to, String service) {
+        cluster.blocked.add(from + ">" + to + " " + service);
+        steps(10);
+    }
+
+    private String cut(String from, String to, String service) {
+        Node node = cluster.image.nodes().get(to);
+        return from + " cannot reach " + to + " on its " + service + " port (" + node.host() + ":"
+                + (service.equals("link") ? node.linkPort() : node.replicationPort()) + ")";
+    }
+
+    @Test
+    void anHeirWithoutEntriesIsNotSafeAndKeepsItsPlaceIfNoOtherHasRoom() {
+        begin(4, 3);
+        block(owner, heir, "replication");
+        assertThat(survival("vs1").reason()).isEqualTo("its heir gets no entries: " + cut(owner, heir, "replication"));
+        assertThat(heir()).isEqualTo(heir);
+
+        cluster.blocked.clear();
+        await("vs1 to be safe", 10, () -> survives("vs1"));
+    }
+
+    @Test
+    void anHeirWithoutEntriesIsReplacedAndGetsNoMove() {
+        begin(3, 1);
+        block(owner, heir, "replication");
+        assertThat(heir()).isEqualTo(third);
+        assertThat(survival("vs1").reason()).contains("too few of its replicas", cut(owner, heir, "replication"));
+
+        cluster.accepted(new Command.Move("vs1", heir));
+        await("the move to be given up", 400, () -> server("vs1").move().isEmpty());
+        assertThat(server("vs1").permission().owner()).isEqualTo(owner);
+        assertThat(cluster.image.history().toString()).contains("entries do not reach " + heir);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"replication", "link"})
+    void survivorsMustReachEachOtherInBothDirections(String service) {
+        begin(3, 1);
+        for (List<String> pair : List.of(List.of(heir, third), List.of(third, heir))) {
+            cluster.blocked.clear();
+            block(pair.getFirst(), pair.getLast(), service);
+            String cut = cut(pair.getFirst(), pair.getLast(), service);
+            assertThat(survival("vs1").reason()).endsWith(cut);
+            assertThat(new Connections(cluster.image, cluster.facts()).cuts())
+                    .extracting(Connections.Cut::text)
+                    .containsExactly(cut);
+        }
+    }
+
+    @Test
+    void theSurvivorsOfTheClusterGroupMustReachEachOtherToo() {
+        begin(5, 1);
+        List<String> others = cluster.image.nodes().keySet().stream()
+                .filter(node -> !server("vs1").replicas().on(node))
+                .toList();
+        block(others.getFirst(), others.getLast(), "link");
+        assertThat(survives("vs1")).isTrue();
+
+        others.forEach(other -> List.of(heir, third).forEach(survivor -> block(other, survivor, "link")));
+        assertThat(survival("vs1").reason()).contains("the cluster would have no majority", "on its link port");
+    }
+
+    @Test
+    void aRenamedVirtualServerIsJudgedTheSame() {
+        begin(3, 1);
+        cluster.accepted(new Command.RenameGroup("vs1", "sales"));
+        steps(10);
+        assertThat(Survival.of(cluster.image.named(), cluster.image.named(cluster.facts()), "sales"))
+                .isEqualTo(new Survival(true, ""));
+    }
+
+    @Test
+    void silenceAboutReachPassesOnlyWhileOlderReleasesMayRun() {
+        begin(3, 1);
+        SortedMap<String, Facts.Heard> heard = new TreeMap<>(cluster.facts().nodes());
+        heard.replaceAll((_, last) -> new Facts.Heard(0, last.heartbeat().reaching(Optional.empty())));
+        Facts silent = new Facts(heard, 0, false);
+        ClusterImage older = cluster.image
+                .apply(new Change(
+                        cluster.image.version(),
+                        0,
+                        List.of(new Event.FeatureLevelRaised(ClusterImage.ACCIDENTS_LEVEL - 1))))
+                .image();
+
+        assertThat(Survival.of(cluster.image, silent, "vs1").survives()).isFalse();
+        assertThat(Survival.of(older, silent, "vs1").survives()).isTrue();
+        Facts.Heartbeat own = cluster.heartbeat(cluster.nodes.get(owner));
+        assertThat(new HeartbeatExchange(0).beat(own, older, Optional.empty(), 0))
+                .hasValueSatisfying(sent -> assertThat(sent.heartbeat().reach()).isEmpty());
+    }
+}
