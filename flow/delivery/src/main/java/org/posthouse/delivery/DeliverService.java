@@ -185,18 +185,18 @@ public final class DeliverService implements LinkService {
             copy(in, head.length(), delivery);
             LOG.debug("{} sent {} of {} bytes", from.peer(), head.deliveryId(), head.length());
             head = head.withTrailer(stream.opening(), data);
-            if (!head.attributes().has(HandOver.ACCEPTED)) { // Another queue looks its recipients up again by itself.
-                head = MovedRecipients.queued(store, head);
-            }
+            // Another queue looks its recipients up again by itself.
+            MovedRecipients moved =
+                    head.attributes().has(HandOver.ACCEPTED) ? MovedRecipients.NONE : MovedRecipients.of(store, head);
             Action.Likeness likeness =
                     likeness(head, stream.opening(), served.get().clientRepeats());
             if (!served.get().onward()) {
                 head = head.unconfirmed();
-                if (!head.onward().isEmpty()) {
+                if (!head.onward().isEmpty() || moved.anyIn(head)) {
                     return ANSWER + NO_TRANSPORT.line();
                 }
             }
-            return switch (delivery.finish(head, likeness)) {
+            return switch (delivery.finish(head, likeness, moved)) {
                 case StoreDelivery.Outcome.Answered(Answer answer) -> ANSWER + answer.line();
                 case StoreDelivery.Outcome.Retry(String why) -> RETRY + why;
             };

@@ -28,7 +28,13 @@ public sealed interface Delivery extends AutoCloseable permits StoreDelivery, Sc
     /// Commits the message.
     ///
     /// @param likeness by which the client's own repeat of it is known
-    StoreDelivery.Outcome finish(DeliveryHead head, Action.Likeness likeness);
+    /// @param moved users of the head who get it through the queue
+    StoreDelivery.Outcome finish(DeliveryHead head, Action.Likeness likeness, MovedRecipients moved);
+
+    /// Commits a message whose recipients are looked up again if it has to be retried.
+    default StoreDelivery.Outcome finish(DeliveryHead head, Action.Likeness likeness) {
+        return finish(head, likeness, MovedRecipients.NONE);
+    }
 
     @Override
     void close();

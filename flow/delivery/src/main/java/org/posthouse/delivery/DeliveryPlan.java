@@ -78,6 +78,10 @@ public record DeliveryPlan(
 
     /// Commits mail whose id derives from its cause. A retry may have composed other bytes; the first version stands.
     public static Action.Delivered commitOnce(MailStore store, Action.Enqueue entry) {
+        // All recipients got the first version, and one who has moved since must not be queued for another.
+        if (store.deliveries().reached(0, entry.local().deliveryId())) {
+            return new Action.Delivered(List.of());
+        }
         try {
             return store.execute(CommandId.NONE, entry, Records.DEADLINE);
         } catch (StoreException e) {

@@ -2,6 +2,7 @@ package org.posthouse.delivery;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// Something was found in a message, and something was done about it.
 ///
@@ -26,6 +27,13 @@ public record Incident(
 
     public Incident {
         recipients = recipients.stream().limit(RECIPIENTS_MAX).toList();
+    }
+
+    /// This incident with further recipients.
+    public Incident alsoFor(List<String> more) {
+        List<String> all = Stream.concat(recipients.stream(), more.stream().filter(each -> !recipients.contains(each)))
+                .toList();
+        return new Incident(id, seconds, source, sender, account, all, heading, bytes, find, outcome);
     }
 
     /// The address in From, or else the sender.

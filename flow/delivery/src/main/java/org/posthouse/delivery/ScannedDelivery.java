@@ -50,6 +50,7 @@ final class ScannedDelivery implements Delivery {
     private final ServerScanner scanner;
     private final Spool spool;
     private boolean full;
+    private MovedRecipients moved = MovedRecipients.NONE;
 
     ScannedDelivery(MailStore store, Outgoing outgoing, ServerScanner scanner) {
         this.store = store;
@@ -71,7 +72,8 @@ final class ScannedDelivery implements Delivery {
     }
 
     @Override
-    public Outcome finish(DeliveryHead head, Action.Likeness likeness) {
+    public Outcome finish(DeliveryHead head, Action.Likeness likeness, MovedRecipients left) {
+        moved = left;
         CompletableFuture<Outcome> own = new CompletableFuture<>();
         CompletableFuture<Outcome> earlier = UNDER_WAY.putIfAbsent(head, own);
         if (earlier != null) {
@@ -108,10 +110,11 @@ final class ScannedDelivery implements Delivery {
                 || outgoing.rules(store, head).filter(RuleDelivery::begun).isPresent()) {
             return deliver(head, likeness, message());
         }
-        if (DeliveryPlan.of(store, head).isCommitted(store)) {
-            outgoing.delivered(store, Arrived.of(head, () -> new MessageEditor(message()).header()));
-            // Once more, for what follows its entry: the HourlyLimit, and a calendar part.
-            return head.onward().isEmpty() && !CalendarPart.counts(head)
+        DeliveryHead routed = moved.queued(head);
+        if (DeliveryPlan.of(store, routed).isCommitted(store)) {
+            outgoing.delivered(store, Arrived.of(routed, () -> new MessageEditor(message()).header()));
+            // Once more, for those who have moved, and for what follows its entry: the HourlyLimit, a calendar part.
+            return routed.onward().isEmpty() && !CalendarPart.counts(head)
                     ? StoreDelivery.accepted(head)
                     : deliver(head, likeness, message());
         }
@@ -174,7 +177,8 @@ final class ScannedDelivery implements Delivery {
         for (var group : groups.entrySet()) {
             Treatment treatment = group.getKey();
             DeliveryHead some = head.only(group.getValue());
-            // The queue takes one message by each id, and front ends report only their own id as heard.
+            // Before store level 12 the queue takes one message by each id. Front ends report only their own id as
+            // heard.
             boolean renamed = !some.onward().isEmpty() && queued++ > 0;
             // One copy carries the journal: one that is queued anyway, if there is any, so that no id changes.
             boolean journaled = group.getValue().contains(passed.getLast());
@@ -276,7 +280,7 @@ final class ScannedDelivery implements Delivery {
     private Outcome store(DeliveryHead head, Action.Likeness likeness, Body message) throws IOException {
         try (StoreDelivery delivery = new StoreDelivery(store, outgoing)) {
             message.copyTo(delivery::write);
-            return delivery.finish(head.with(head.deliveryId(), scanner.scanned(head.attributes())), likeness);
+            return delivery.finish(head.with(head.deliveryId(), scanner.scanned(head.attributes())), likeness, moved);
         }
     }
 

@@ -23,6 +23,7 @@ public final class StoreDelivery implements Delivery {
     private static final Logger LOG = LoggerFactory.getLogger(StoreDelivery.class);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final AtomicLong CLIENT_REPEATS = new AtomicLong();
+    private static final Answer JUST_MOVED = new Answer(451, "4.2.1", "a mailbox has just moved, try again later");
 
     private final MailStore store;
     private final Outgoing outgoing;
@@ -63,9 +64,14 @@ public final class StoreDelivery implements Delivery {
     }
 
     @Override
-    public Outcome finish(DeliveryHead head, Action.Likeness likeness) {
-        List<Action.Onward> sent = SentCopies.recipients(head.attributes());
-        return sent.isEmpty() ? commit(head, likeness) : commit(head.alsoTo(sent), extended(likeness, sent.size()));
+    public Outcome finish(DeliveryHead given, Action.Likeness keys, MovedRecipients moved) {
+        if (moved.anyIn(given) && store.deliveries().queuedForAll(given.deliveryId())) {
+            return new Outcome.Answered(JUST_MOVED);
+        }
+        List<Action.Onward> sent = SentCopies.recipients(given.attributes());
+        DeliveryHead head = sent.isEmpty() ? given : given.alsoTo(sent);
+        Action.Likeness likeness = sent.isEmpty() ? keys : extended(keys, sent.size());
+        return commit(moved.queued(head), moved.queued(head, likeness));
     }
 
     /// Archives and Sent copies share the first recipient's key, which the front end will report as heard.

@@ -32,6 +32,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.apply.RuleMail;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
@@ -160,7 +161,7 @@ public final class VacationReplies implements Outgoing {
             String id = told.get().deliveryId();
             reply(vacation, told.get(), own.get(), sender, header).write(body(vacation, id), upload);
             Action.Stamp stamp = new Action.Stamp(told.get().at().getEpochSecond(), 0);
-            DeliveryPlan plan = DeliveryPlan.of(store, id, "", here, onward, Attributes.NONE, stamp);
+            DeliveryPlan plan = DeliveryPlan.of(store, id, "", here, onward, RuleMail.of(store, user), stamp);
             Trace.delivered(plan, DeliveryPlan.commitOnce(store, plan.entry(upload.finish())));
         }
     }
@@ -196,8 +197,8 @@ public final class VacationReplies implements Outgoing {
                 new Decisions<>(records, (_, told) -> !told.counts(vacation, now), 2 * SENDERS_MAX, SENDERS_MAX);
         Optional<Told> before = decisions.find(key);
         if (before.isPresent()) {
-            return before.filter(told ->
-                    now.isBefore(told.at().plus(REPEATS)) && !store.deliveries().reached(0, told.deliveryId()));
+            return before.filter(
+                    told -> now.isBefore(told.at().plus(REPEATS)) && !RuleMail.wasSent(store, user, told.deliveryId()));
         }
         // Two messages that come at the same moment find the same id.
         long period = now.getEpochSecond() / PERIOD.toSeconds();

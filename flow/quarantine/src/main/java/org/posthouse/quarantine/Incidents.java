@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
 import org.posthouse.mailstore.MailStore;
@@ -33,16 +34,28 @@ final class Incidents {
         return Records.descending(incident.seconds()) + incident.id() + "/" + incident.outcome();
     }
 
-    /// The changes that record one; none if it is there.
+    /// The changes that record one, or add its new recipients; none if it is there for all of them.
     Map<String, String> adding(Incident incident, boolean tell) {
+        String key = key(incident);
+        Optional<Incident> before = all.get(key);
+        Incident whole =
+                before.map(first -> first.alsoFor(incident.recipients())).orElse(incident);
         Map<String, String> changes = new HashMap<>();
-        if (all.get(key(incident)).isEmpty()) {
-            changes.putAll(ALL.putting(key(incident), incident));
+        if (!before.equals(Optional.of(whole))) {
+            changes.putAll(ALL.putting(key, whole));
             if (tell) {
-                changes.putAll(UNTOLD.putting(key(incident), incident));
+                Optional<Incident> pending = untold.get(key).map(first -> first.alsoFor(incident.recipients()));
+                changes.putAll(UNTOLD.putting(key, pending.orElse(incident)));
             }
         }
         return changes;
+    }
+
+    /// Whether an incident is recorded for all of these users.
+    boolean names(Incident incident, List<String> users) {
+        return all.get(key(incident))
+                .filter(known -> known.recipients().containsAll(users))
+                .isPresent();
     }
 
     Stream<Incident> all() {

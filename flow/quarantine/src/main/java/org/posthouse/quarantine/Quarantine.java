@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.IncidentSink;
@@ -67,13 +68,14 @@ public final class Quarantine implements IncidentSink {
         return verdicts;
     }
 
-    /// Records an incident, once for its id and outcome.
+    /// Records an incident, once for its id, outcome and recipient.
     @Override
     public void record(Incident incident) {
         held.write(incidents.adding(incident, settings.get().tellsAnybody()));
     }
 
-    /// Keeps a message and records its incident, once for its id. Both are on a majority when this returns.
+    /// Keeps a message and records its incident, once for its id and recipient. Both are on a majority when this
+    /// returns.
     ///
     /// @param recipients from whom it is withheld, users of this virtual server too
     /// @param likeness with the keys of those recipients, by which a client's own repeat is known
@@ -85,16 +87,17 @@ public final class Quarantine implements IncidentSink {
             List<Action.Onward> recipients,
             Attributes attributes,
             Action.Likeness likeness) {
-        if (full() && !store.deliveries().reached(mailboxId(), incident.id())) {
-            throw new StoreException(StoreException.Kind.LIMIT, "the quarantine is full, try again later");
-        }
         Action.Likeness first = new Action.Likeness(
                 likeness.keys().stream().limit(1).toList(), likeness.apart(), likeness.keptMillis());
-        long number = DeliveryPlan.into(incident.id(), USER, List.of(MAILBOX), incident.seconds())
-                .commit(store, Outgoing.NONE, body, first)
-                .placed()
-                .getFirst()
-                .uid();
+        List<String> users = recipients.stream().map(Action.Onward::user).toList();
+        long number = keep(incident.id(), incident, body, first);
+        if (number == 0 && !incidents.names(incident, users)) {
+            // A queue brings one delivery for each domain, and the copy of the earlier recipients cannot serve these.
+            number = keep(DeliveryIds.of(incident.id() + " " + users), incident, body, Action.Likeness.NONE);
+        }
+        if (number == 0) {
+            return;
+        }
         describe(
                 new Held(
                         number,
@@ -102,6 +105,31 @@ public final class Quarantine implements IncidentSink {
                         attributes.all(),
                         recipients.stream().map(Held.Recipient::of).toList()),
                 Map.of());
+        if (row(number).isEmpty()) {
+            throw new StoreException(StoreException.Kind.UNKNOWN, "the quarantined message was deleted meanwhile");
+        }
+    }
+
+    /// Stores a body once for an id.
+    ///
+    /// @return its number; 0 if what was stored under this id has been deleted, or has other bytes
+    private long keep(String id, Incident incident, NewBody body, Action.Likeness likeness) {
+        if (full() && !store.deliveries().reached(mailboxId(), id)) {
+            throw new StoreException(StoreException.Kind.LIMIT, "the quarantine is full, try again later");
+        }
+        try {
+            long number = DeliveryPlan.into(id, USER, List.of(MAILBOX), incident.seconds())
+                    .commit(store, Outgoing.NONE, body, likeness)
+                    .placed()
+                    .getFirst()
+                    .uid();
+            return row(number).isPresent() ? number : 0;
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.REPEAT_DIFFERS) {
+                throw e;
+            }
+            return 0;
+        }
     }
 
     /// Writes the record of a body that is in the mailbox. A repeat only adds recipients, and a worse find.

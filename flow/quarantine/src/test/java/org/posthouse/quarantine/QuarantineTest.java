@@ -13,6 +13,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.RegistryUpdated;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.delivery.Heading;
+import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.mail.Headers;
@@ -54,6 +55,21 @@ class QuarantineTest extends QuarantineFixture {
         assertThat(store.deliveries().queued(0, 9))
                 .hasSize(3)
                 .allMatch(each -> each.length() > 300_000 && each.attributes().has(Attributes.SCANNED));
+    }
+
+    @Test
+    void aLaterRecipientOfOneDeliveryIsHeldThoughTheFirstCopyIsGoneOrDiffers() {
+        hold("offer", "spam", ANN);
+        control.delete(about("offer", ""), "me");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            hold("offer", "spam", ANN);
+            hold("offer", "spam", BOB);
+            hold(incident("offer", "spam", "", ADMIN), "a blind copy", Action.Likeness.NONE);
+        }
+        assertThat(control.list(QuarantineFilter.ALL, false, 9))
+                .map(Listed::recipients)
+                .containsExactly(List.of(ADMIN), List.of(BOB));
+        assertThat(quarantine.incidents()).map(Incident::recipients).containsExactly(List.of(ANN, BOB, ADMIN));
     }
 
     @Test

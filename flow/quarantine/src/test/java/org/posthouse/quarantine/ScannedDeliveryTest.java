@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.Likeness;
+import org.posthouse.delivery.MovedRecipients;
 import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.ScanPolicies;
 import org.posthouse.delivery.ServerScanner;
@@ -136,6 +138,8 @@ class ScannedDeliveryTest {
         }
     }
 
+    private MovedRecipients moved = MovedRecipients.NONE;
+
     @BeforeEach
     void begin(@TempDir Path folder) throws IOException {
         group = new StorageGroup(folder.resolve("vs1"), MEMORY, StoreSettings.defaults(), new Gate("n1.1"));
@@ -195,7 +199,7 @@ class ScannedDeliveryTest {
         try (Delivery delivery = Delivery.begin(
                 store, outgoing, Optional.of(scanner), attributes, head.stamp().seconds())) {
             delivery.write(message, 0, message.length);
-            return delivery.finish(head, likeness) instanceof StoreDelivery.Outcome.Answered(Answer answer)
+            return delivery.finish(head, likeness, moved) instanceof StoreDelivery.Outcome.Answered(Answer answer)
                     ? answer.line()
                     : "retry";
         }
@@ -385,6 +389,23 @@ class ScannedDeliveryTest {
         assertThat(store.deliveries().queued(0, 9))
                 .extracting(queued -> text(queued.bodyId()).contains("[SUSPICIOUS]"))
                 .containsExactly(false, true, false);
+    }
+
+    @Test
+    void aRetryAfterAMoveQueuesOnlyTheMovedUserAndKeepsEachCopysId() {
+        attributes = Attributes.NONE.with(Attributes.ACCOUNT, BOB);
+        rule("junk", "internal", ANN);
+        rule("subject", "outgoing", "@a.example");
+        assertThat(send("bad", saying("!WORD"), ANN, "x@a.example")).startsWith("250");
+
+        engine.stop();
+        moved = new MovedRecipients(Set.of(ANN));
+        assertThat(send("bad", saying("!WORD"), ANN, "x@a.example")).startsWith("250");
+        assertThat(send("bad", saying("!WORD"), ANN, "x@a.example")).startsWith("250");
+
+        assertThat(store.deliveries().queued(0, 9))
+                .map(each -> each.deliveryId() + " " + each.onward().getFirst().user())
+                .containsExactly("bad x@a.example", "bad " + ANN);
     }
 
     @Test

@@ -61,7 +61,6 @@ final class Attempt {
     private final DigestReplies replies;
     private final Queued message;
     private final List<StatusNotification.Recipient> failures = new ArrayList<>();
-    private final List<String> failed = new ArrayList<>();
     private final Map<Action.Onward, Told> left = new LinkedHashMap<>();
     private boolean reached = true;
     private Duration again = Duration.ZERO;
@@ -366,18 +365,21 @@ final class Attempt {
                 Trace.Event.FAILED,
                 List.of(whom.user()),
                 (expired ? "given up; at the last try " : "") + told);
-        failed.add(whom.user());
         failures.add(new StatusNotification.Recipient(whom, told, expired));
     }
 
+    /// Each bounce is queued by the entry that dequeues the recipients it names, so it tells of each of them once.
     private void commit() {
         for (int from = 0; from < failures.size(); from += FAILURES_MAX) {
             int to = Math.min(failures.size(), from + FAILURES_MAX);
-            Optional<Action.Enqueue> notice = notices.failed(message, failures.subList(from, to));
-            Action.Done _ = store.execute(
-                    CommandId.NONE,
-                    new Action.Passed(message.number(), List.copyOf(failed.subList(from, to)), notice),
-                    DEADLINE);
+            for (var alike : notices.alike(message, failures.subList(from, to))) {
+                List<String> users =
+                        alike.stream().map(each -> each.whom().user()).toList();
+                Action.Done _ = store.execute(
+                        CommandId.NONE,
+                        new Action.Passed(message.number(), users, notices.failed(message, alike)),
+                        DEADLINE);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +52,18 @@ final class DeliveryNotices {
         this.postmaster = postmaster;
     }
 
-    /// Bounces or keeps a message for those who do not get it. An entry queues one message; any others are queued here,
-    /// before it, under ids by which the store knows a repeat.
+    /// Splits failed recipients into those that one notice can tell of.
+    Collection<List<Recipient>> alike(Queued message, List<Recipient> recipients) {
+        return recipients.stream()
+                .collect(Collectors.groupingBy(
+                        each -> Map.entry(Expansion.forwardOf(message, each.whom()), tells(message, Kind.FAILED, each)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
+    }
+
+    /// Bounces or keeps a message for some who do not get it and are [#alike]. An entry queues one message; the report
+    /// on a kept one is queued here, before it, under an id by which the store knows a repeat.
     ///
     /// @throws StoreException if the message must stay in the queue
     Optional<Action.Enqueue> failed(Queued message, List<Recipient> recipients) {
@@ -62,16 +73,9 @@ final class DeliveryNotices {
                 message.sender(),
                 each.whom().user(),
                 each.told()));
-        List<Action.Enqueue> mails = new ArrayList<>();
-        recipients.stream()
-                .collect(Collectors.groupingBy(
-                        each -> Map.entry(Expansion.forwardOf(message, each.whom()), tells(message, Kind.FAILED, each)),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()
-                .forEach(alike -> mails.addAll(notice(message, Kind.FAILED, alike, Optional.empty())
-                        .map(List::of)
-                        .orElseGet(() -> new Undeliverable(postmaster, redirects, message, alike).keep())));
+        List<Action.Enqueue> mails = new ArrayList<>(notice(message, Kind.FAILED, recipients, Optional.empty())
+                .map(List::of)
+                .orElseGet(() -> new Undeliverable(postmaster, redirects, message, recipients).keep()));
         mails.removeIf(
                 mail -> postmaster.store().deliveries().reached(0, mail.local().deliveryId()));
         while (mails.size() > 1) {
@@ -147,7 +151,7 @@ final class DeliveryNotices {
         String whom = wanted.getFirst().whom().user();
         String id = message.deliveryId()
                 + (kind == Kind.DELAYED
-                        ? ".delay"
+                        ? ".delay" + Long.toHexString(message.number()) // one id may be queued for others again
                         : STATUS
                                 + Long.toHexString(UUID.nameUUIDFromBytes(whom.getBytes(UTF_8))
                                         .getLeastSignificantBits()));

@@ -51,7 +51,8 @@ public record DirectRelay(Outgoing next, IntSupplier featureLevel) implements Ou
 
     private static Action.Enqueue expanded(Action.Enqueue message, Redirect by) {
         Action.Onward whom = message.onward().getFirst();
-        Attributes own = whom.attributes().without(Attributes.BLIND).with(UNMARKED);
+        Attributes own =
+                whom.attributes().without(Attributes.BLIND).with(UNMARKED).with(Attributes.STANDS_FOR, whom.user());
         if (by.kind() == Redirect.Kind.MIGRATION) {
             own = own.with(QueueView.OLD_SERVER);
         }

@@ -151,8 +151,10 @@ final class Undeliverable {
     private Optional<Action.Enqueue> report(String mailbox, Headers header) {
         boolean toUser = user.filter(User::takesMail).isPresent();
         String to = toUser ? mailbox : postmasterAddress;
+        // A retry in which more recipients fail must report those too.
         String id = Expansion.id(
-                message.deliveryId(), "report " + failures.getFirst().whom().user());
+                message.deliveryId(),
+                failures.stream().map(each -> each.whom().user()).collect(Collectors.joining(" ", "report ", "")));
         String subject = user.isPresent() ? "Not forwarded: a message was kept" : "Undeliverable: a message was kept";
         StringBuilder text = new StringBuilder("This message could not be ")
                 .append(user.isPresent() ? "forwarded" : "delivered")

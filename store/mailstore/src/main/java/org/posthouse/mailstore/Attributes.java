@@ -59,6 +59,9 @@ public record Attributes(SortedMap<String, String> all) {
     /// A flag of a recipient: the header does not show the alias that it was sent to.
     public static final String BLIND = "blind";
 
+    /// Of a recipient that was replaced before it was queued: the name by which a repeat knows it.
+    public static final String STANDS_FOR = "stands-for";
+
     /// Keeps a copy.
     public Attributes {
         all = all.isEmpty() ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(new TreeMap<>(all));

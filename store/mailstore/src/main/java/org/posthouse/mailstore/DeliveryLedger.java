@@ -83,9 +83,12 @@ public record DeliveryLedger(Work work, Action.Deliver action, long content) {
 
     public static void requireSame(byte[] record, long content) {
         if (new ByteReader(record).fixed64() != content) {
-            throw new StoreException(
-                    StoreException.Kind.REPEAT_DIFFERS, "the delivery id was used for another message");
+            throw differs();
         }
+    }
+
+    public static StoreException differs() {
+        return new StoreException(StoreException.Kind.REPEAT_DIFFERS, "the delivery id was used for another message");
     }
 
     /// @param like null for none

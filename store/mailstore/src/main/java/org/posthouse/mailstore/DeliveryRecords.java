@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.mailstore.apply.MailboxNameRules;
+import org.posthouse.mailstore.apply.QueueLedger;
 import org.posthouse.mailstore.apply.TransportQueue;
 import org.posthouse.mailstore.index.Keys;
 
@@ -19,6 +20,13 @@ public class DeliveryRecords {
     /// Whether a recent delivery has reached a mailbox, or with 0 the transport queue.
     public boolean reached(long mailboxId, String deliveryId) {
         return source.read(index -> index.get(Keys.delivery(mailboxId, deliveryId))) != null;
+    }
+
+    /// Whether the queue would drop a new recipient of this delivery, because it took the first attempt by the rules of
+    /// an earlier release.
+    public boolean queuedForAll(String deliveryId) {
+        byte[] record = source.read(index -> index.get(Keys.delivery(0, deliveryId)));
+        return record != null && !QueueLedger.namesRecipients(record);
     }
 
     /// Whether the recipient of every target has a recent delivery; see [DeliveryLedger].

@@ -23,6 +23,7 @@ import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.apply.RuleMail;
 import org.posthouse.sieve.SieveAction;
 import org.posthouse.sieve.SieveMessage;
 
@@ -42,7 +43,7 @@ record RuleActions(RuleRecipient recipient, RuleDecision decision) {
             Copy copy = decision.copies().get(i);
             if (!reached && copy.owner().isEmpty()) {
                 reached = true;
-                DeliveryPlan plan = plan(recipient.head().deliveryId(), copy);
+                DeliveryPlan plan = plan(recipient.head().deliveryId(), copy, Attributes.NONE);
                 Action.Delivered done = plan.commit(store(), recipient.rules(), edited(copy.edits()), likeness);
                 Trace.delivered(plan, done, _ -> copy.by());
             } else if (!copy.plain() && isDue("copy " + i)) {
@@ -81,34 +82,39 @@ record RuleActions(RuleRecipient recipient, RuleDecision decision) {
     }
 
     private boolean isDue(String step) {
-        return !store().deliveries().reached(0, recipient.id(step));
+        return !RuleMail.wasSent(store(), recipient.user(), recipient.id(step));
     }
 
-    /// Where a recorded copy goes now: its folder may have been renamed or deleted since.
+    /// Where a recorded copy goes now. Its folder may have been renamed or deleted since. After a move its id is that
+    /// of another store, so it counts only for a folder of the same owner.
     static Copy current(RuleRecipient recipient, Copy copy) {
         if (copy.owner().isEmpty() && copy.mailbox().equals(MailboxNames.INBOX)) {
             return copy;
         }
-        return recipient
-                .store()
-                .mailbox(copy.id())
+        MailStore store = recipient.store();
+        String owner = copy.owner().isEmpty() ? recipient.user() : copy.owner();
+        Optional<Mailbox> byName =
+                copy.id() != 0 && copy.owner().isEmpty() ? store.mailbox(owner, copy.mailbox()) : Optional.empty();
+        return byName.or(() -> store.mailbox(copy.id())
+                        .flatMap(found -> store.mailbox(owner, found.name()))
+                        .filter(found -> found.id() == copy.id()))
                 .map(now -> new Copy(now.id(), now.user(), now.name(), copy.flags(), copy.edits(), copy.by()))
                 .orElseGet(() -> recipient.keep(copy.flags(), copy.edits(), copy.by()));
     }
 
-    private DeliveryPlan plan(String id, Copy copy) {
+    private DeliveryPlan plan(String id, Copy copy, Attributes attributes) {
         List<Action.Target> targets = List.of(recipient.target(current(recipient, copy)));
         return new DeliveryPlan(
                 id,
                 recipient.sender(),
                 targets,
                 List.of(),
-                Attributes.NONE,
+                attributes,
                 recipient.head().stamp());
     }
 
     private void file(String step, Copy copy, NewBody body) {
-        DeliveryPlan plan = plan(recipient.id(step), copy);
+        DeliveryPlan plan = plan(recipient.id(step), copy, RuleMail.of(store(), recipient.user()));
         Trace.delivered(plan, DeliveryPlan.commitOnce(store(), plan.entry(body)), _ -> copy.by());
     }
 
@@ -167,7 +173,8 @@ record RuleActions(RuleRecipient recipient, RuleDecision decision) {
         ZonedDateTime now = recipient.now();
         Action.Stamp stamp =
                 new Action.Stamp(now.toEpochSecond(), now.getOffset().getTotalSeconds() / 60);
-        new DeliveryPlan(recipient.id(step), sender, List.of(), to, attributes, stamp)
+        Attributes recorded = attributes.with(RuleMail.of(store(), recipient.user()));
+        new DeliveryPlan(recipient.id(step), sender, List.of(), to, recorded, stamp)
                 .commit(store(), recipient.rules(), body, Action.Likeness.NONE);
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.Limits;
@@ -14,6 +15,7 @@ import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.Meta;
 
 /// Deliveries whose answer no client is known to have heard. When a front end dies between commit and answer, the
 /// client repeats on its own, with a delivery id of the next front end's choice: what is alike (sender, mailbox,
@@ -97,14 +99,18 @@ public final class RetryDetection {
         write(work, key, notes);
     }
 
-    /// The message that a delivery repeats in one of some mailboxes (0 is the transport queue), or null. The note is
-    /// then this delivery's, for its answer is now the one to be heard.
+    /// The message that a delivery repeats in one of some mailboxes, or null. The note is then this delivery's, for its
+    /// answer is now the one to be heard.
     public static Action.Placed repeated(Work work, UUID like, LongPredicate mailboxes, Action.Deliver delivery) {
+        return takeOver(work, like, note -> mailboxes.test(note.mailboxId), delivery);
+    }
+
+    private static Action.Placed takeOver(Work work, UUID like, Predicate<Note> wanted, Action.Deliver delivery) {
         byte[] key = Keys.unheard(like);
         List<Note> notes = notes(work, key);
         for (int i = 0; i < notes.size(); i++) {
             Note note = notes.get(i);
-            boolean same = mailboxes.test(note.mailboxId)
+            boolean same = wanted.test(note)
                     && !note.deliveryId.equals(delivery.deliveryId())
                     && !delivery.likeness().apart().contains(note.deliveryId);
             if (same && !note.over(work)) {
@@ -137,11 +143,19 @@ public final class RetryDetection {
         write(work, key, notes);
     }
 
-    /// Notes a message in the transport queue, which no delivery record names for each of its recipients.
-    static void noteAlone(Work work, UUID like, long number, Action.Deliver delivery) {
-        note(work, like, 0, number, delivery);
+    /// Whether a client repeats what the transport queue has taken for a recipient; if not, notes the delivery.
+    /// Archives and Sent copies share another recipient's key, so the note has the recipient in place of a UID.
+    static boolean repeatedInQueue(Work work, UUID like, Action.Onward recipient, Action.Deliver delivery) {
+        boolean named = work.meta.level >= Meta.LEVEL_OF_QUEUED_RECIPIENTS;
+        long name = named ? QueueLedger.name(recipient) : work.entryIndex;
+        Predicate<Note> same = note -> note.mailboxId == QueueLedger.NO_MAILBOX && (!named || note.uid == name);
+        if (takeOver(work, like, same, delivery) != null) {
+            return true;
+        }
+        note(work, like, QueueLedger.NO_MAILBOX, name, delivery);
         long due = work.meta.elapsedMillis + delivery.likeness().keptMillis();
         work.queueAt(Expiry.UNHEARD, due, Keys.unheard(like));
+        return false;
     }
 
     static Done heard(Work work, Action.Heard heard) {

@@ -9,7 +9,6 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Action.Delivered;
 import org.posthouse.mailstore.Action.Done;
 import org.posthouse.mailstore.Action.Onward;
-import org.posthouse.mailstore.DeliveryLedger;
 import org.posthouse.mailstore.Limits;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
@@ -23,9 +22,6 @@ import org.posthouse.mailstore.index.Keys;
 /// Whoever delivers them onward does so by delivery id, and takes them off the queue afterwards: between the two it may
 /// do so again. Servers outside know no delivery ids: of them is noted when one was asked to take a message.
 public final class TransportQueue {
-    /// Where the queue's delivery records and unheard deliveries are kept; no mailbox has this id.
-    private static final long NO_MAILBOX = 0;
-
     private TransportQueue() {}
 
     static Delivered enqueue(Work work, Action.Enqueue action) {
@@ -35,19 +31,17 @@ public final class TransportQueue {
             throw new StoreException(Kind.LIMIT, "the number of recipients must be between 1 and " + Limits.ONWARD_MAX);
         }
         MessageActions.check(work, local, here + action.onward().size());
-        byte[] key = Keys.delivery(NO_MAILBOX, local.deliveryId());
-        byte[] recorded = work.rows.get(key);
         long content = MessageActions.contentHash(work, local.body());
-        if (recorded != null) {
-            DeliveryLedger.requireSame(recorded, content);
-        }
-        List<Onward> onward = recorded == null ? unknown(work, action) : List.of();
+        QueueLedger ledger = new QueueLedger(work, action, content);
+        List<Integer> unseen = ledger.unseen();
+        List<Onward> onward = unknown(work, action, unseen);
         int queued = onward.isEmpty() ? 0 : 1;
         MessageActions.Taken taken = MessageActions.deliver(work, withKeysOf(local, here), queued);
-        if (recorded == null) {
-            new DeliveryLedger(work, local, content).record(NO_MAILBOX, work.entryIndex, null);
-        }
+        ledger.record();
+        RuleMail.record(work, action, content);
         if (queued > 0) {
+            // The entry that queued the other recipients has counted the message.
+            boolean held = unseen.size() == action.onward().size() && SendCounts.count(work, action);
             Queued row = new Queued(
                     work.entryIndex,
                     local.deliveryId(),
@@ -57,8 +51,8 @@ public final class TransportQueue {
                     taken.length(),
                     local.stamp(),
                     work.meta.timeMillis,
-                    new Queued.Notes(SendCounts.count(work, action), false, List.of()),
-                    SendCounts.counted(action.attributes()));
+                    new Queued.Notes(held, false, List.of()),
+                    RuleMail.recorded(work, SendCounts.counted(action.attributes())));
             work.rows.put(Keys.transport(row.number()), encode(row));
         }
         return taken.delivered();
@@ -72,19 +66,15 @@ public final class TransportQueue {
         return new Action.Deliver(local.deliveryId(), local.targets(), local.body(), local.stamp(), own);
     }
 
-    /// Those for whom the message is not in the queue as one that its client repeats.
-    private static List<Onward> unknown(Work work, Action.Enqueue action) {
+    /// Those of some onward recipients for whom the message is not in the queue as one that its client repeats.
+    private static List<Onward> unknown(Work work, Action.Enqueue action, List<Integer> some) {
         List<UUID> keys = action.local().likeness().keys();
         int here = action.local().targets().size();
-        if (keys.isEmpty()) {
-            return action.onward();
-        }
         List<Onward> unknown = new ArrayList<>();
-        for (int i = 0; i < action.onward().size(); i++) {
-            UUID like = keys.get(here + i);
-            if (RetryDetection.repeated(work, like, id -> id == NO_MAILBOX, action.local()) == null) {
-                RetryDetection.noteAlone(work, like, work.entryIndex, action.local());
-                unknown.add(action.onward().get(i));
+        for (int i : some) {
+            Onward each = action.onward().get(i);
+            if (keys.isEmpty() || !RetryDetection.repeatedInQueue(work, keys.get(here + i), each, action.local())) {
+                unknown.add(each);
             }
         }
         return unknown;

@@ -17,7 +17,7 @@ import java.util.UUID;
 /// | `A` | | [Meta], in part local |
 /// | `B` | body | [Rows.BodyRow] |
 /// | `C` | mailbox, mod-sequence, uid | of an expunged message: the mod-sequence at which it came |
-/// | `D` | mailbox, delivery id | [DeliveryLedger] |
+/// | `D` | mailbox, delivery id | [DeliveryLedger]; with mailbox 0 the queue's record |
 /// | `E` | mailbox (0: the server), user (none: shared), 0, entry | metadata: its value |
 /// | `F` | segment | [Rows.SegmentRow], local |
 /// | `G` | mailbox, uid | message row, expunged, with its last flags |

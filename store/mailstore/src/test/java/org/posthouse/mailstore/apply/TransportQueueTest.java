@@ -90,6 +90,47 @@ class TransportQueueTest {
                 .isInstanceOf(StoreException.class);
     }
 
+    private static Action.Enqueue onlyQueued(
+            String id, String text, Action.Likeness likeness, Action.Onward... onward) {
+        Action.Deliver local =
+                new Action.Deliver(id, List.of(), StoreFixture.inline(text), StoreFixture.stamp(1000), likeness);
+        return new Action.Enqueue(local, SENDER, List.of(onward));
+    }
+
+    @Test
+    void aRepeatQueuesThoseWhomNoAttemptHasNamedWithTheirOwnCopy() {
+        Action.Onward eve = new Action.Onward("eve@example.org", "eve@example.org");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            at.run(onlyQueued("d1", "\r\ntext", Action.Likeness.NONE, CID));
+            at.run(onlyQueued("d1", "\r\ntext", Action.Likeness.NONE, DAN, CID));
+            at.run(onlyQueued("d1", "\r\nmarked", Action.Likeness.NONE, eve));
+        }
+        assertThat(queue()).map(Queued::onward).containsExactly(List.of(CID), List.of(DAN), List.of(eve));
+        assertThat(at.store.deliveries().queuedForAll("d1")).isFalse();
+    }
+
+    @Test
+    void aRecordOfAnEarlierLevelStandsForAllRecipientsAndSaysSo() {
+        at.close();
+        at = StoreFixture.byFormerRules(folder.resolve("former"));
+        at.store.raise(Meta.LEVEL_OF_QUEUED_RECIPIENTS - 1).join();
+        at.run(onlyQueued("d1", "\r\ntext", Action.Likeness.NONE, CID));
+        at.run(onlyQueued("d1", "\r\ntext", Action.Likeness.NONE, DAN, CID));
+        at.store.raise().join();
+        at.run(onlyQueued("d1", "\r\ntext", Action.Likeness.NONE, DAN, CID));
+        assertThat(queue()).map(Queued::onward).containsExactly(List.of(CID));
+        assertThat(at.store.deliveries().queuedForAll("d1")).isTrue();
+    }
+
+    @Test
+    void anArchiveThatSharesARecipientsKeyDoesNotStandForThatRecipient() {
+        UUID key = new UUID(1, 1);
+        Action.Onward archive = new Action.Onward("in@archive.example", "journal:in@archive.example");
+        at.run(onlyQueued("d1", "\r\ntext", new Action.Likeness(List.of(key), List.of(), 60_000), archive));
+        at.run(onlyQueued("d2", "\r\ntext", new Action.Likeness(List.of(key, key), List.of(), 60_000), CID, archive));
+        assertThat(queue()).map(Queued::onward).containsExactly(List.of(archive), List.of(CID));
+    }
+
     @Test
     void aMailboxThatIsGoneRefusesAll() {
         Action.Deliver nowhere = StoreFixture.delivery("d1", "text", "Nowhere");

@@ -1,0 +1,220 @@
+package org.posthouse.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.Delivery;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.MovedRecipients;
+import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.StoreDelivery;
+import org.posthouse.delivery.Vacation;
+import org.posthouse.delivery.rules.AdminScript;
+import org.posthouse.directory.Redirect;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.ForwardingStore;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MoveScope;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.move.MoveEnding;
+import org.posthouse.mailstore.move.MoveSource;
+import org.posthouse.mailstore.move.MoveTarget;
+import org.posthouse.testkit.Wait;
+
+/// A delivery is cut short after each of its log entries, a recipient moves from vs1 to vs2, and the front end retries.
+@Timeout(120)
+class RetryAfterMoveTest extends SieveFixture {
+    private static final Action.Onward TO_CID = new Action.Onward(CID, CID);
+
+    private long attempts;
+
+    /// vs1, which loses its owner once it has committed some entries.
+    private MailStore lostAfter(int entries) {
+        int[] left = {entries};
+        return new ForwardingStore(vs1) {
+            @Override
+            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                if (left[0]-- <= 0) {
+                    throw new StoreException(StoreException.Kind.NOT_OPEN, "lost");
+                }
+                return super.execute(command, action, deadline);
+            }
+        };
+    }
+
+    private boolean accepted(MailStore store, String user, Action.Onward onward) {
+        byte[] text = ("Return-Path: <" + EVE + ">\r\n" + TEXT.replace(ANN, user)).getBytes(UTF_8);
+        DeliveryHead head = new DeliveryHead(
+                "to-" + user.split("@", 2)[0],
+                "vs1",
+                EVE,
+                List.of(user, BOB),
+                new Action.Stamp(1000, 0),
+                text.length,
+                List.of(onward),
+                Attributes.NONE);
+        try (Delivery delivery =
+                Delivery.begin(store, rules.apply(Outgoing.NONE), Optional.empty(), Attributes.NONE, 1000)) {
+            delivery.write(text, 0, text.length);
+            return delivery.finish(head, Action.Likeness.NONE, MovedRecipients.of(store, head))
+                            instanceof StoreDelivery.Outcome.Answered(Answer answer)
+                    && answer.positive();
+        }
+    }
+
+    private void move(String user) throws IOException {
+        MoveTarget target =
+                new MoveTarget(request -> MoveTarget.answer(vs2, request), MoveScope.ofUser(user), ++attempts);
+        MoveSource.Pace unlimited = new MoveSource.Pace() {
+            @Override
+            public void sending(long bytes) {}
+
+            @Override
+            public void passed(long bytes) {}
+        };
+        try (MoveSource source = new MoveSource(vs1, target, user, unlimited, true)) {
+            source.copy();
+            source.freeze();
+            source.flush();
+        }
+        Event moved = new Event.UserPut(image.directory().users().get(user).on("vs2"));
+        image = image.apply(new Change(image.version(), 0, List.of(moved))).image();
+        MoveEnding ending = new MoveEnding(vs1, target);
+        ending.activate();
+        ending.settle();
+        ending.drop();
+    }
+
+    private String newUser(int number) {
+        String user = "u" + number + "@example.org";
+        user(user);
+        long _ = folder(user, "A");
+        return user;
+    }
+
+    /// @return whether the first attempt was complete
+    private boolean retryAfterMove(int entries, String user, Action.Onward onward) throws IOException {
+        boolean complete = accepted(lostAfter(entries), user, onward);
+        move(user);
+        assertThat(accepted(vs1, user, onward)).isTrue();
+        assertThat(accepted(vs1, user, onward)).isTrue();
+        return complete;
+    }
+
+    private void deliverQueue() {
+        start();
+        drain();
+    }
+
+    private List<String> queuedAtVs2() {
+        return vs2.deliveries().queued(0, 1000).stream()
+                .flatMap(each -> each.onward().stream())
+                .map(Action.Onward::user)
+                .toList();
+    }
+
+    /// How often an outside address was written to, from either virtual server.
+    private long mailsTo(String address) {
+        return sentTo(address).size()
+                + queuedAtVs2().stream().filter(address::equals).count();
+    }
+
+    @Test
+    void anEditedMessageReachesEveryRecipientOnce() throws IOException {
+        adminScript("", AdminScript.Stage.BEFORE, "tag", "addheader \"X-External\" \"yes\";");
+        int users = 0;
+        for (boolean complete = false; !complete; users++) {
+            assertThat(users).isLessThan(20);
+            complete = retryAfterMove(users, newUser(users), TO_CID);
+        }
+        deliverQueue();
+
+        for (int i = 0; i < users; i++) {
+            assertThat(inbox(vs2, "u" + i + "@example.org"))
+                    .as("after %d entries", i)
+                    .singleElement()
+                    .asString()
+                    .contains("X-External: yes");
+        }
+        assertThat(mailOf(BOB)).hasSize(users);
+        assertThat(mailOf(CID)).hasSize(users);
+    }
+
+    @Test
+    void aScriptFilesRedirectsAndRepliesOnceAndNeverIntoAnotherUsersFolder() throws IOException {
+        // The ids of vs1's folders name CID's folders in vs2.
+        for (int i = 0; i < 60; i++) {
+            var _ = vs2.execute(CommandId.NONE, new Action.Create(CID, "Private" + i, ""), SOON);
+        }
+        int users = 0;
+        for (boolean complete = false; !complete; users++) {
+            assertThat(users).isLessThan(20);
+            String user = newUser(users);
+            script(user, """
+                addheader "X-Rule" "yes"; keep; fileinto "A"; redirect "ann@home.example"; vacation "away";
+                """);
+            complete = retryAfterMove(users, user, TO_CID);
+        }
+        deliverQueue();
+
+        for (int i = 0; i < users; i++) {
+            assertThat(inbox(vs2, "u" + i + "@example.org")).hasSize(1);
+            assertThat(texts(vs2, "u" + i + "@example.org", "A")).hasSize(1);
+        }
+        assertThat(filed(CID)).hasSize(users).containsOnly("INBOX");
+        assertThat(mailsTo(HOME)).isEqualTo(users);
+        assertThat(mailsTo(EVE)).isEqualTo(users);
+    }
+
+    @Test
+    void anOutOfOfficeReplyIsSentOnce() throws IOException {
+        String user = newUser(0);
+        Optional<String> text = Optional.of("away");
+        Vacation.KIND
+                .in(vs1, user)
+                .put("", new Vacation(1, true, Optional.empty(), Optional.empty(), text, text, Optional.empty()));
+        assertThat(retryAfterMove(100, user, TO_CID)).isTrue();
+        deliverQueue();
+
+        assertThat(inbox(vs2, user)).hasSize(1);
+        assertThat(mailsTo(EVE)).isEqualTo(1);
+    }
+
+    @Test
+    void aRelayedRecipientIsQueuedOnceThoughTheRetryHasTwoForTheQueue() throws IOException {
+        rules = _ -> new DirectRelay(Outgoing.NONE, () -> image.featureLevel());
+        String user = newUser(0);
+        String old = "old@example.org";
+        Action.Onward relayed = new Action.Onward(old, new Redirect(Redirect.Kind.MIGRATION, old).name());
+        assertThat(retryAfterMove(100, user, relayed)).isTrue();
+
+        assertThat(vs1.deliveries().queued(0, 9))
+                .flatMap(each -> each.onward().stream().map(Action.Onward::user).toList())
+                .containsExactly(old, user);
+    }
+
+    @Test
+    void eachPartOfOneDeliveryThatIsDelayedTellsItsSender() throws IOException {
+        reachable = false;
+        String user = newUser(0);
+        assertThat(retryAfterMove(100, user, TO_CID)).isTrue();
+        now = now.plus(Duration.ofHours(5));
+        start();
+
+        Predicate<String> told = name -> sentTo(EVE).stream().anyMatch(text -> text.contains("rfc822; " + name));
+        Wait.until("both notices", () -> told.test(CID) && told.test(user), () -> sentTo(EVE)
+                .toString());
+    }
+}
