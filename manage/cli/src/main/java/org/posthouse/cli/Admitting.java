@@ -133,11 +133,15 @@ final class Admitting {
                     NodeClaims claims = read(claimed, NodeClaims.class);
                     var _ = CertifiedHosts.certifiable(claims.address());
                     ClusterImage image = control.image();
+                    if (image.nodes().containsKey(name)) {
+                        Readmission.requireGone(control, name); // it may have returned since the token was made
+                    }
                     boolean again = Witness.is(image, name);
                     Map<String, NewKeys.Issued> issued = Map.of();
                     if (claims.companions() != null) {
                         Companions companions = new Companions(name);
                         requireName(companions.frontEnd());
+                        requireOther(control, companions.operatorPeer());
                         issued = companions.issue(
                                 machine, image, claims.companions(), claims.address(), witness || again);
                     }
@@ -191,12 +195,19 @@ final class Admitting {
         String name = peer.substring(peer.indexOf(':') + 1);
         if (!LinkServices.nodes(peer) || !image.nodes().containsKey(name)) {
             requireName(name);
+        } else {
+            Readmission.requireGone(control, name);
         }
-        if (Outsider.key(peer).equals(control.operator())) {
-            throw new IOException(name + " is the current operator and would be locked out: choose another name");
-        }
+        requireOther(control, peer);
         if (!LinkServices.nodesAndFrontEnds(peer)) {
             Failures.requireLevel(image, Outsider.LEVEL, "admitting an operator");
+        }
+    }
+
+    private static void requireOther(ClusterControl control, String peer) throws IOException {
+        if (Outsider.key(peer).equals(control.operator())) {
+            throw new IOException(peer.substring(peer.indexOf(':') + 1)
+                    + " is the current operator and would be locked out: choose another name");
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,8 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
             names = "--admit",
             paramLabel = "NAME",
             split = ",",
-            description = "On the first machine: print a token for each new machine, and wait until it has joined.")
+            description = "On the machine with the CA: print a token for each machine that is new or has lost its disk,"
+                    + " and wait until it has joined.")
     private List<String> admit = List.of();
 
     @Option(names = "--join", description = "Join a cluster, using a token from --admit.")
@@ -140,6 +142,7 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         SetupFolder folder = new SetupFolder(machine, network);
         boolean fresh = machine.nodeFile().isEmpty();
         Optional<FirstUser> first = fresh ? write(folder) : Optional.empty();
+        folder.requireNode();
         folder.finish();
         Machine.NodeFile node = machine.nodeFile().orElseThrow();
         say("This machine is " + (fresh ? "" : "set up already, and stays ") + node.name() + " at " + node.address()
@@ -250,7 +253,14 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         String node = machine.nodeFile().orElseThrow().name();
         Optional<String> frontEnd = machine.frontEndFile().map(Machine.FrontEndFile::name);
         try (ClusterControl control = ClusterControl.open(machine)) {
-            control.await(UP_MAX, "the start of " + node, status -> serves(status, node, frontEnd));
+            // The repair of another machine must not wait for this one's front end, or for the mail to be served.
+            boolean repair = !admit.isEmpty() && !creates();
+            control.await(
+                    UP_MAX,
+                    "the start of " + node,
+                    status -> repair
+                            ? ClusterControl.nodeState(status, node).equals("up")
+                            : serves(status, node, frontEnd));
             new Companions(node).register(machine, control);
             if (admit.isEmpty()) {
                 site.place(control, List.of(node), frontEnd.stream().toList());
@@ -265,14 +275,7 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
                 settings.putIfAbsent(MailSettings.SPOOF_PROTECTION.name(), "remote");
                 populate(control, image, first);
             }
-            for (String name : admit) {
-                if (image.nodes().containsKey(name)) {
-                    say(name + " is a member already. If it lost its disk: posthouse node admit " + name);
-                } else {
-                    Optional<Path> file = tokenFile.map(path -> Files.isDirectory(path) ? path.resolve(name) : path);
-                    Admitting.forSetup(file).node(machine, name, false, site, this::say);
-                }
-            }
+            admitAll(machine, image);
             if (restore.wanted()) {
                 for (String name : admit) { // The restored keys need a majority of the nodes.
                     control.await(UP_MAX, "the start of " + name, status -> serves(status, name, Optional.empty()));
@@ -291,6 +294,30 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
                     say(new StillToDo(machine, control).text());
                 }
             }
+        }
+    }
+
+    /// A command line that creates the cluster or runs its services is given again at each start, so it skips members.
+    /// Otherwise a member is admitted anew, as after a lost disk. One refusal does not keep the others out.
+    private void admitAll(Machine machine, ClusterImage image) throws IOException {
+        List<String> refusals = new ArrayList<>();
+        for (String name : admit) {
+            if (image.nodes().containsKey(name) && (creates() || foreground)) {
+                say(name + " is a member already. If it lost its disk: posthouse setup --admit " + name);
+                continue;
+            }
+            try {
+                Optional<Path> file = tokenFile.map(path -> Files.isDirectory(path) ? path.resolve(name) : path);
+                Admitting.forSetup(file).node(machine, name, false, site, this::say);
+            } catch (IOException e) {
+                if (!image.nodes().containsKey(name)) {
+                    throw e;
+                }
+                refusals.add(e.getMessage());
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw new IOException(String.join("\n", refusals));
         }
     }
 

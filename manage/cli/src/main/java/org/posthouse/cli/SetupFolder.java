@@ -127,6 +127,15 @@ record SetupFolder(Machine machine, SetupNetwork network) {
                 machine.known()));
     }
 
+    /// @throws IOException if the node's own folder is gone, as when a disk for it alone is lost or not mounted
+    void requireNode() throws IOException {
+        if (Files.notExists(machine.nodeFolder().resolve("tls"))) {
+            throw new IOException("this machine was set up, but " + machine.nodeFolder() + " has lost its content."
+                    + " If its disk is not mounted, mount it. If the disk is lost, see"
+                    + " docs/accidents.md#a-disk-is-lost");
+        }
+    }
+
     /// From now on the services may start.
     void finish() throws IOException {
         FolderOwner.handOver(machine.dir());

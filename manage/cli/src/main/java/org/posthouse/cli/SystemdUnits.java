@@ -20,6 +20,8 @@ record SystemdUnits(Machine machine) implements ServiceManager {
 
     @Override
     public String start() throws IOException {
+        // A new disk, or a folder that root has copied, belongs to root.
+        FolderOwner.giveTo(property(MachineService.NODE, "User"), machine.dir());
         for (MachineService service : MachineService.of(machine)) {
             var _ = Subprocess.run(List.of("systemctl", "enable", "--now", service.unit()));
         }

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -42,6 +42,7 @@ import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.MarkedMessage;
 import org.posthouse.testkit.RefusedException;
+import org.posthouse.testkit.RunningCluster;
 import org.posthouse.testkit.ScriptedNames;
 import org.posthouse.testkit.SmtpClient;
 import org.posthouse.testkit.Wait;
@@ -52,19 +53,20 @@ import picocli.CommandLine;
 class SetupTest {
     private static final String FIRST = "127.0.0.41";
     private static final String SECOND = "127.0.0.42";
+    private static final String THIRD = "127.0.0.43";
 
     @TempDir
     private Path top;
 
     private final List<AutoCloseable> running = new CopyOnWriteArrayList<>();
-    private final Set<Machine> started = ConcurrentHashMap.newKeySet();
+    private final Map<Machine, List<AutoCloseable>> started = new ConcurrentHashMap<>();
     private int base;
     private String password;
     private Runnable afterStart = () -> {};
 
     @BeforeEach
     void prepare() throws IOException {
-        base = FreePorts.base(List.of(FIRST, SECOND), List.of(0, 1, 2, 3));
+        base = FreePorts.base(List.of(FIRST, SECOND, THIRD), List.of(0, 1, 2, 3));
         password = " --password-file " + Files.writeString(top.resolve("password"), "\ufefflong-secret\r\n");
     }
 
@@ -77,9 +79,13 @@ class SetupTest {
 
     private Typed setup(String address, String words) {
         SetupCommand command = new SetupCommand(machine -> {
-            if (started.add(machine)) {
-                running.add(NodeProcess.start(machine.node()));
-                running.add(FrontEndProcess.start(machine.frontEnd()));
+            List<AutoCloseable> services = new CopyOnWriteArrayList<>();
+            if (started.putIfAbsent(machine, services) == null) {
+                services.add(NodeProcess.start(machine.node()));
+                if (machine.frontEndFile().isPresent()) {
+                    services.add(FrontEndProcess.start(machine.frontEnd()));
+                }
+                running.addAll(services);
                 afterStart.run();
             }
             return "";
@@ -156,6 +162,52 @@ class SetupTest {
                             .map(Outsider::name))
                     .containsExactlyInAnyOrder("n1-front", "n1-admin");
         }
+    }
+
+    @Test
+    void theFirstMachineJoinsAgainAfterItLostItsDisk() throws Exception {
+        ScriptedNames dns = new ScriptedNames();
+        running.add(dns);
+        String quiet = " --set outgoing=kept --set name-servers=127.0.0.1:" + dns.address().getPort();
+        setup(FIRST, "--cluster acme --domain example.org --user ann --no-check" + quiet + password)
+                .done();
+        join(FIRST, "n2", SECOND);
+        join(FIRST, "n3", THIRD);
+        assertThat(deliver("ann@example.org")).isEqualTo(250);
+        posthouse(SECOND, "cluster operator --from-ca " + top.resolve(FIRST).resolve("ca"));
+        assertThat(setup(SECOND, "--admit n1").refusal()).contains("n1 is a member, and is running");
+        posthouse(SECOND, "status --wait 90");
+
+        for (AutoCloseable service : started.remove(new Machine(top.resolve(FIRST))).reversed()) {
+            running.remove(service);
+            service.close();
+        }
+        RunningCluster.delete(top.resolve(FIRST).resolve("node"));
+        assertThat(setup(FIRST, "--join").refusal()).contains("has lost its content");
+        RunningCluster.delete(top.resolve(FIRST));
+        assertThat(join(SECOND, "n1", FIRST)).contains("served as mail.example.org");
+        assertThat(posthouse(FIRST, "status --wait 90")).contains("n1-front");
+        try (ImapClient client = ImapClient.connect(new InetSocketAddress(FIRST, base + 3), Wait.PATIENCE)) {
+            client.startTls();
+            client.login("ann@example.org", "long-secret");
+            assertThat(client.select("INBOX").exists()).isOne();
+        }
+    }
+
+    private String join(String admitting, String name, String address) throws Exception {
+        Path token = top.resolve("token");
+        var admitted = new FutureTask<>(() -> setup(admitting, "--admit " + name + " --token-file " + token));
+        Thread.ofPlatform().daemon().start(admitted);
+        Wait.until("there is a token", () -> Files.exists(token) || admitted.isDone());
+        assertThat(token).exists();
+        String said = setup(address, "--join --no-check --token-file " + token).done();
+        assertThat(admitted.get().done()).contains("has joined");
+        return said;
+    }
+
+    private String posthouse(String address, String words) {
+        return Typed.on(Main.commandLineFor(words.split(" ")[0]), top.resolve(address), words)
+                .done();
     }
 
     @Test

@@ -1,0 +1,34 @@
+package org.posthouse.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Duration;
+import org.posthouse.operations.client.ClusterControl;
+
+/// The rule for admitting a machine under the name of a member, as after a lost disk.
+final class Readmission {
+    /// A node that has just died is still shown as up for a moment.
+    private static final Duration NOTICED_WITHIN = Duration.ofSeconds(3);
+
+    private Readmission() {}
+
+    /// Two machines must never run as one node.
+    ///
+    /// @throws IOException if the cluster hears the member
+    static void requireGone(ClusterControl control, String node) throws IOException {
+        long began = System.nanoTime();
+        while (heard(control.status(), node)) {
+            if (System.nanoTime() - began > NOTICED_WITHIN.toNanos()) {
+                throw new IOException(node + " is a member, and is running. To replace it, stop it first. To add"
+                        + " another machine, choose another name");
+            }
+            ClusterControl.pause();
+        }
+    }
+
+    /// Without a majority, a node's state is the last that was agreed, and says nothing.
+    private static boolean heard(JsonNode status, String node) {
+        return ClusterControl.nodeState(status, node).equals("up")
+                && status.at("/cluster/quorum/held").asBoolean();
+    }
+}

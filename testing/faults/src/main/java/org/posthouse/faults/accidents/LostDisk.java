@@ -1,0 +1,56 @@
+package org.posthouse.faults.accidents;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.posthouse.testkit.MachineCommand;
+
+/// The first machine loses its disk with the CA, and is repaired from another. By then it has a front end and an
+/// operator of its own, as `setup` makes them, and it loses its disk again.
+final class LostDisk implements Accident {
+    private static final String LOST = "n1";
+    private static final String OTHER = "n2";
+
+    @Override
+    public String name() {
+        return "lost-disk";
+    }
+
+    @Override
+    public Needs needs() {
+        return Needs.USUAL.alone();
+    }
+
+    @Override
+    public void happen(Scene scene) throws IOException {
+        Path authority = scene.cluster().copyAuthority();
+        scene.room().discard(LOST);
+        scene.type(OTHER, "cluster operator --from-ca " + authority);
+        scene.cluster().operateOn(OTHER, authority);
+        MachineCommand services = join(scene, LOST);
+        scene.awaitWell();
+
+        MachineCommand.Ended refused = scene.attempt(OTHER, "setup --admit " + LOST);
+        scene.report()
+                .expect(
+                        refused.status() == 1 && refused.text().contains("is running"),
+                        "a running node is not admitted again");
+
+        services.kill();
+        scene.room().discard(LOST);
+        scene.awaitMail();
+        var _ = join(scene, LOST);
+        String status = scene.type(LOST, "status --wait 120");
+        scene.report().expect(status.contains(LOST + "-front"), "the machine has its front end, and gives commands");
+    }
+
+    /// Returns the command that runs the machine's services.
+    private static MachineCommand join(Scene scene, String machine) throws IOException {
+        String token = scene.cluster().folder().resolve("token").toString();
+        MachineCommand admit = scene.begin(OTHER, "setup --admit " + LOST, "--token-file", token);
+        var _ = admit.awaitPrinted("Within \\d+ minutes");
+        MachineCommand join = scene.begin(machine, "setup --join", "--token-file", token, "--foreground", "--no-check");
+        var _ = join.awaitPrinted("Mail is served as");
+        scene.report().print(admit.awaitSuccess().indent(12));
+        return join;
+    }
+}
