@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.node.HeartbeatTable;
+import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.replication.health.DiskCheck;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ final class DiskWatch implements AutoCloseable {
     static final long LOOK_MILLIS = 250;
     private static final int WRITE_EACH = 20;
     private static final int BYTES = 4096;
+    private static final int REPLICA_DEPTH = 2;
     private static final String NO_SPACE = "No space left on device";
     private static final String NO_WRITES = "Read-only file system";
     /// Of the last so many writes the one in the middle counts: one that met a pause says nothing.
@@ -51,7 +53,7 @@ final class DiskWatch implements AutoCloseable {
 
     /// Begins with [#start].
     ///
-    /// @param folder on the disk; a small file comes and goes in it
+    /// @param folder directly in the node's; a small file comes and goes in it
     /// @param millis of a monotonic clock
     DiskWatch(Path folder, LongSupplier millis) {
         this.folder = folder;
@@ -76,7 +78,7 @@ final class DiskWatch implements AutoCloseable {
 
     /// The node is about to halt for this failure. Returns when heartbeats have had the time to tell the others.
     void announce(Throwable cause) {
-        fatal = Optional.of(kind(Objects.requireNonNullElse(cause.getMessage(), cause.toString())));
+        fatal = Optional.of(kind(denied().orElse(Objects.requireNonNullElse(cause.getMessage(), cause.toString()))));
         try {
             Thread.sleep(ANNOUNCE_MILLIS);
         } catch (InterruptedException _) {
@@ -88,7 +90,7 @@ final class DiskWatch implements AutoCloseable {
         if (looks++ % WRITE_EACH == 0) {
             long began = millis.getAsLong();
             writing = looks;
-            failure = DiskCheck.write(folder, BYTES).orElse("");
+            failure = denied().or(() -> DiskCheck.write(folder, BYTES)).orElse("");
             writing = 0;
             writes.addLast(millis.getAsLong() - began);
             if (writes.size() > REMEMBERED) {
@@ -97,15 +99,24 @@ final class DiskWatch implements AutoCloseable {
         }
         File file = folder.toFile();
         long total = file.getTotalSpace();
-        if (total > 0) { // else nothing is known
+        if (total > 0) {
             seen = Optional.of(new Disk(file.getUsableSpace(), total, middle(), worst(), kind(failure)));
+        } else if (failure.startsWith(DeniedFile.PREFIX)) { // the folder cannot be reached, so its space is unknown
+            seen = seen.map(last -> new Disk(last.freeBytes(), last.totalBytes(), middle(), worst(), failure));
         }
+    }
+
+    /// Looks at the top of each replica only, so that the cost does not grow with the mail.
+    private Optional<String> denied() {
+        Path node = folder.toAbsolutePath().getParent();
+        return DeniedFile.inStateOf(node, REPLICA_DEPTH)
+                .map(denied -> denied.explain(Objects.requireNonNullElse(node.getParent(), node)));
     }
 
     /// What the system says may be in any language.
     private String kind(String said) {
-        if (said.isEmpty()) {
-            return "";
+        if (said.isEmpty() || said.startsWith(DeniedFile.PREFIX)) {
+            return said;
         }
         boolean full = folder.toFile().getUsableSpace() < NOTHING_BYTES || said.endsWith(NO_SPACE);
         return full ? Disk.FULL : said.endsWith(NO_WRITES) || readOnly() ? Disk.READ_ONLY : said;

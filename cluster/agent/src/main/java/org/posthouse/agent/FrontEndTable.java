@@ -48,7 +48,7 @@ final class FrontEndTable implements LinkService {
     private final SortedMap<String, Heard> heard = new TreeMap<>(); // under lock
     private volatile Runnable back = () -> {};
 
-    private record Heard(Map<String, String> fields, Link from, long at) {
+    private record Heard(Map<String, String> fields, Link from, long at, FrontEndProcesses processes) {
         private SortedSet<String> addresses(String field) {
             SortedSet<String> addresses =
                     new TreeSet<>(List.of(fields.getOrDefault(field, "").split(",")));
@@ -93,7 +93,9 @@ final class FrontEndTable implements LinkService {
             if (before == null && heard.size() >= FRONT_ENDS_MAX) {
                 return;
             }
-            heard.put(name, new Heard(fields, from, now));
+            FrontEndProcesses processes = before == null ? new FrontEndProcesses() : before.processes;
+            processes.heard(from.peerAddress(), fields.getOrDefault("pid", ""), now);
+            heard.put(name, new Heard(fields, from, now, processes));
             missed = before == null || now - before.at > MISSED_AFTER_MILLIS;
         } finally {
             lock.unlock();
@@ -200,7 +202,8 @@ final class FrontEndTable implements LinkService {
                 now - heard.at,
                 Boolean.parseBoolean(heard.fields.getOrDefault("shut", "false")),
                 sending ? heard.helo() : "",
-                wanted.site(name));
+                wanted.site(name),
+                heard.processes.clones(now));
     }
 
     private static Optional<Long> number(Heard heard, String field) {

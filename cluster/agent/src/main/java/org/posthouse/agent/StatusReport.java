@@ -70,6 +70,7 @@ public record StatusReport(
     /// @param silentMillis how long ago it was heard
     /// @param shut whether it lets no new clients in, as it says
     /// @param helo under which name mail leaves through it; `""` if none does
+    /// @param clones the processes that run under its name, oldest first; empty unless there are several
     public record FrontEndStatus(
             String name,
             String state,
@@ -86,8 +87,10 @@ public record StatusReport(
             long silentMillis,
             boolean shut,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String helo,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String site) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String site,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> clones) {
         public FrontEndStatus {
+            clones = clones == null ? List.of() : clones;
             helo = helo == null ? "" : helo;
             site = site == null ? "" : site;
         }

@@ -1,17 +1,24 @@
 package org.posthouse.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.Disk;
+import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.replication.health.DiskCheck;
+import org.posthouse.testkit.Processes;
 import org.posthouse.testkit.SmallDisk;
 
 /// What a node tells of its disk.
@@ -43,6 +50,36 @@ class DiskWatchTest {
         DiskWatch watch = new DiskWatch(folder, millis::get);
         watch.announce(new IOException("Input/output error"));
         assertThat(look(watch).failure()).isEqualTo("Input/output error");
+    }
+
+    @Test
+    void aFolderThatMayNotBeEnteredIsNoFullDisk() throws IOException {
+        Path node = folder.resolve("node");
+        Files.createDirectories(node.resolve("agent"));
+        List<String> line = new ArrayList<>(Processes.unprivileged());
+        line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        line.addAll(List.of("-cp", System.getProperty("java.class.path"), Denied.class.getName(), node.toString()));
+        assertThat(new String(new ProcessBuilder(line).start().getInputStream().readAllBytes(), UTF_8).lines())
+                .hasSize(2)
+                .allMatch(said -> said.startsWith(DeniedFile.PREFIX) && said.contains(node + " ("));
+    }
+
+    /// Runs in a process that permissions bind, which root's tests are not.
+    static final class Denied {
+        private Denied() {}
+
+        public static void main(String[] arguments) throws IOException {
+            Path node = Path.of(arguments[0]);
+            DiskWatch watch = new DiskWatch(node.resolve("agent"), () -> 0);
+            watch.look();
+            Files.setPosixFilePermissions(node, Set.of());
+            for (int look = 0; look < 20; look++) {
+                watch.look();
+            }
+            System.out.println(watch.told().orElseThrow().failure());
+            System.out.println(DiskCheck.refusal(node.resolve("agent")).orElse(""));
+            Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwx------"));
+        }
     }
 
     @Test

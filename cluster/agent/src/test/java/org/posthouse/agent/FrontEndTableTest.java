@@ -3,9 +3,11 @@ package org.posthouse.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -123,7 +125,8 @@ class FrontEndTableTest {
                                 5,
                                 true,
                                 "",
-                                ""),
+                                "",
+                                List.of()),
                         new StatusReport.FrontEndStatus(
                                 "f2",
                                 "up",
@@ -140,7 +143,8 @@ class FrontEndTableTest {
                                 0,
                                 false,
                                 "",
-                                ""));
+                                "",
+                                List.of()));
     }
 
     @Test
@@ -163,6 +167,36 @@ class FrontEndTableTest {
         assertThat(table.status(FrontEnds.NONE, true).getFirst().state()).isEqualTo("down");
         now += TimeUnit.MINUTES.toMillis(10);
         assertThat(table.status(FrontEnds.NONE, true)).isEmpty();
+    }
+
+    private List<String> clonesAfter(int rounds, String... pids) {
+        for (int round = 0; round < rounds; round++) {
+            now += 150;
+            for (String pid : pids) {
+                hear("front-end:f1", Map.of("name", "f1", "pid", pid));
+            }
+        }
+        return table.status(FrontEnds.NONE, true).getFirst().clones();
+    }
+
+    @Test
+    void twoProcessesUnderOneNameAreNamedButARestartIsNot() {
+        assertThat(clonesAfter(10, "7")).isEmpty();
+        assertThat(clonesAfter(1, "8", "7")).as("a late report of the old one").isEmpty();
+        assertThat(clonesAfter(2, "8")).isEmpty();
+        assertThat(clonesAfter(10, "8")).isEmpty();
+        assertThat(clonesAfter(10, "3", "8")).containsExactly("process 8", "process 3");
+        assertThat(clonesAfter(20, "8")).isEmpty();
+    }
+
+    @Test
+    void aClonedMachineHasTheSameProcessIdAtAnotherAddress() {
+        FrontEndProcesses processes = new FrontEndProcesses();
+        for (now = 0; now < 2_000; now += 150) {
+            processes.heard(Optional.of(InetAddress.ofLiteral("192.0.2.9")), "7", now);
+            processes.heard(Optional.of(InetAddress.ofLiteral("192.0.2.1")), "7", now);
+        }
+        assertThat(processes.clones(now)).containsExactly("process 7 at 192.0.2.9", "process 7 at 192.0.2.1");
     }
 
     @Test

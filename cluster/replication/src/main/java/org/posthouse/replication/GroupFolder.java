@@ -59,7 +59,8 @@ public record GroupFolder(Path path, RaftGroupId id) {
     }
 
     State state() throws IOException {
-        if (!Files.exists(path.resolve(MEMBER))) {
+        // A file that may not be read is not absent: reading it then fails.
+        if (Files.notExists(path.resolve(MEMBER))) {
             return State.ABSENT;
         }
         return lines().contains("state begun") ? State.BEGUN : State.MADE;

@@ -48,8 +48,9 @@ final class FolderOwner {
 
     /// Gives a folder that belongs to root to the services' account, with all of root's files in it.
     static void giveTo(String account, Path dir) throws IOException {
-        if (!account.isEmpty() && "root".equals(System.getProperty("user.name")) && id(dir, "uid") == 0) {
-            var _ = Subprocess.run(List.of("chown", "-RPh", "--from=0", account + ":", dir.toRealPath().toString()));
+        if (!account.equals("root") && "root".equals(System.getProperty("user.name")) && id(dir, "uid") == 0) {
+            var _ = Subprocess.run(List.of(
+                    "chown", "-RPh", "--from=0", account + ":", dir.toRealPath().toString()));
         }
     }
 

@@ -128,11 +128,14 @@ final class FrontEndCommand extends OperatorCommand {
             throws Exception {
         Precedence.take();
         Rush.watch();
+        FolderAccess.requireEntry(dir.path());
         switch (dir.open()) {
-            case Machine machine ->
+            case Machine machine -> {
+                FolderAccess.requireForFrontEnd(machine);
                 FrontEndProcess.run(
                         machine.frontEnd(),
                         besideNode || Files.exists(machine.frontEndFolder().resolve(SetupFolder.BESIDE_NODE)));
+            }
             case ClusterFolder sample ->
                 FrontEndProcess.run(
                         sample.frontEnd(

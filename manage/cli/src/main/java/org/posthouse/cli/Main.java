@@ -2,10 +2,13 @@ package org.posthouse.cli;
 
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.app.JavaLogging;
@@ -80,14 +83,26 @@ public final class Main implements Runnable {
             line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
         }
         int status = line.execute(given);
-        for (ParseResult parsed = line.getParseResult(); parsed != null; parsed = parsed.subcommand()) {
+        ParseResult parsed = line.getParseResult();
+        folderOf(parsed).filter(Machine::holdsOne).ifPresent(dir -> {
+            FolderOwner.handOverAfter(nameOf(parsed), dir);
+            if (given[0].equals("status")) {
+                FolderAccess.ofNode(dir).ifPresent(why -> line.getErr().println("On this machine, " + why + "."));
+            }
+        });
+        System.exit(status);
+    }
+
+    /// The folder that a command is about, if it takes `--dir`.
+    private static Optional<Path> folderOf(ParseResult command) {
+        for (ParseResult parsed = command; parsed != null; parsed = parsed.subcommand()) {
             for (CommandSpec mixin : parsed.commandSpec().mixins().values()) {
-                if (mixin.userObject() instanceof DirOption dir && Machine.holdsOne(dir.path())) {
-                    FolderOwner.handOverAfter(nameOf(parsed), dir.path());
+                if (mixin.userObject() instanceof DirOption dir) {
+                    return Optional.of(dir.path());
                 }
             }
         }
-        System.exit(status);
+        return Optional.empty();
     }
 
     /// The JDK computes a table for P-256 at its first use, which is most of a command's first handshake.
@@ -141,8 +156,11 @@ public final class Main implements Runnable {
     }
 
     private static CommandLine configured(CommandLine line) {
-        IExecutionExceptionHandler oneLine = (failure, command, _) -> {
-            command.getErr().println(command.getColorScheme().errorText("posthouse: " + reason(failure)));
+        IExecutionExceptionHandler oneLine = (failure, command, parsed) -> {
+            String why = folderOf(parsed)
+                    .flatMap(dir -> FolderAccess.cause(failure, dir))
+                    .orElseGet(() -> reason(failure));
+            command.getErr().println(command.getColorScheme().errorText("posthouse: " + why));
             if (System.getenv("POSTHOUSE_STACKTRACE") != null) {
                 command.getErr().println(stackTrace(failure));
             }
@@ -160,6 +178,9 @@ public final class Main implements Runnable {
     }
 
     private static String reason(Throwable failure) {
+        if (failure instanceof AccessDeniedException denied && denied.getReason() == null) {
+            return denied.getMessage() + ": permission denied";
+        }
         return failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 

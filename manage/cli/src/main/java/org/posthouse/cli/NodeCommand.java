@@ -195,6 +195,7 @@ final class NodeCommand extends OperatorCommand {
             throws Exception {
         Precedence.take();
         Rush.watch();
+        FolderAccess.requireEntry(dir.path());
         NodeSetup setup =
                 switch (dir.open()) {
                     case Machine machine -> machine.node();
@@ -203,6 +204,7 @@ final class NodeCommand extends OperatorCommand {
                         yield known(sample, node).node(node);
                     }
                 };
+        FolderAccess.requireForNode(dir.path(), setup.folder());
         RecoveryJournal.requireNone(setup);
         NodeProcess.run(setup);
         return CommandLine.ExitCode.OK;

@@ -18,10 +18,16 @@ record SystemdUnits(Machine machine) implements ServiceManager {
                 && !property(MachineService.NODE, "LoadState").equals("not-found");
     }
 
+    /// The account that the services run as.
+    static String account() throws IOException {
+        String user = property(MachineService.NODE, "User");
+        return user.isEmpty() ? "root" : user;
+    }
+
     @Override
     public String start() throws IOException {
         // A new disk, or a folder that root has copied, belongs to root.
-        FolderOwner.giveTo(property(MachineService.NODE, "User"), machine.dir());
+        FolderOwner.giveTo(account(), machine.dir());
         for (MachineService service : MachineService.of(machine)) {
             var _ = Subprocess.run(List.of("systemctl", "enable", "--now", service.unit()));
         }

@@ -168,7 +168,8 @@ class SetupTest {
     void theFirstMachineJoinsAgainAfterItLostItsDisk() throws Exception {
         ScriptedNames dns = new ScriptedNames();
         running.add(dns);
-        String quiet = " --set outgoing=kept --set name-servers=127.0.0.1:" + dns.address().getPort();
+        String quiet = " --set outgoing=kept --set name-servers=127.0.0.1:"
+                + dns.address().getPort();
         setup(FIRST, "--cluster acme --domain example.org --user ann --no-check" + quiet + password)
                 .done();
         join(FIRST, "n2", SECOND);
@@ -178,7 +179,8 @@ class SetupTest {
         assertThat(setup(SECOND, "--admit n1").refusal()).contains("n1 is a member, and is running");
         posthouse(SECOND, "status --wait 90");
 
-        for (AutoCloseable service : started.remove(new Machine(top.resolve(FIRST))).reversed()) {
+        for (AutoCloseable service :
+                started.remove(new Machine(top.resolve(FIRST))).reversed()) {
             running.remove(service);
             service.close();
         }

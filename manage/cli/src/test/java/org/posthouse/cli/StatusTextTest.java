@@ -166,6 +166,10 @@ class StatusTextTest {
                         n1Down),
                 List.of("No majority: 0 of 3", "/cluster/quorum/held=false", "/cluster/quorum/alive=0"),
                 List.of("Front end f1 is down", "/frontEnds/0/state=\"down\"", "/frontEnds/0/silentMillis=70000"),
+                List.of("Front end f1 runs more than once: a, b", "/frontEnds/0/clones=[\"a\", \"b\"]"),
+                List.of(
+                        "n1: wrong owner or mode: x Means: ",
+                        "/nodes/0/disk={\"trouble\": \"failing\", \"reason\": \"wrong owner or mode: x. Run 'x'\"}"),
                 List.of("No front end has 192.0.2.10/24", "/publicAddresses/0/held=false"),
                 List.of(
                         "Certificates end in 1 day and are not renewed: operator/ here",

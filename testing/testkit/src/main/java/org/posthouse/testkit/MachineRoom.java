@@ -64,6 +64,14 @@ public final class MachineRoom {
         }
     }
 
+    /// Starts the machine's node without root's right to ignore permissions, like a service account.
+    public void startUnprivileged(String node) throws IOException {
+        List<String> before = new ArrayList<>(cluster.enter(node));
+        before.addAll(Processes.unprivileged());
+        var _ = cluster.start(
+                node, before, List.of("node", "run", "--dir", folder(node).toString()));
+    }
+
     /// Stops it as its service manager would, and waits for that. [MachineCluster#kill] pulls the plug instead.
     public void stop(String machine) throws IOException {
         var _ = cluster.running.get(machine).destroy();

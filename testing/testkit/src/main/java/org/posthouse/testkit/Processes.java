@@ -57,6 +57,14 @@ public final class Processes {
         children.forEach(ProcessHandle::destroyForcibly);
     }
 
+    /// What a command begins with to be bound by file permissions, even if it is root's.
+    public static List<String> unprivileged() {
+        String rights = "-dac_override,-dac_read_search";
+        return System.getProperty("user.name").equals("root")
+                ? List.of("setpriv", "--bounding-set=" + rights, "--inh-caps=" + rights)
+                : List.of();
+    }
+
     /// Whether the process exists and is no zombie.
     public static boolean alive(long pid) {
         try {

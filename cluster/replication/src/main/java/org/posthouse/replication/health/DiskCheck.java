@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/// Whether a disk takes anything at present. What cannot be written because its disk is full, or read-only, is not
-/// damaged: whoever is about to give something up asks here first.
+/// Whether a disk takes anything at present. What cannot be written because its disk is full or read-only, or
+/// because it has the wrong owner, is not damaged: whoever is about to give something up asks here first.
 public final class DiskCheck {
     /// The small file that comes and goes.
     public static final String FILE = "disk.tmp";
@@ -24,6 +24,12 @@ public final class DiskCheck {
 
     /// Why nothing can be written in a folder; empty if something can. Blocks for as long as the disk does.
     public static Optional<String> refusal(Path folder) {
+        Optional<DeniedFile> denied = DeniedFile.isNode(folder)
+                ? DeniedFile.inStateOf(folder, DeniedFile.ANY_DEPTH)
+                : DeniedFile.unwritable(folder, DeniedFile.ANY_DEPTH);
+        if (denied.isPresent()) {
+            return Optional.of(denied.get().explain(folder));
+        }
         long free = folder.toFile().getUsableSpace();
         long needed = Math.min(ROOM_BYTES, folder.toFile().getTotalSpace() / 4);
         return free < needed ? Optional.of("less than " + (needed >> 20) + " MB are free") : write(folder, PROBE_BYTES);

@@ -16,6 +16,7 @@ import org.posthouse.link.Authority;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Monitor;
 import org.posthouse.monitoring.Trouble;
+import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.services.CertificateReport;
 import org.posthouse.services.text.Reports;
 
@@ -241,7 +242,9 @@ public final class Troubles {
         for (JsonNode node : status.path("nodes")) {
             JsonNode disk = node.path("disk");
             String trouble = text(disk, "trouble");
-            if (!trouble.isEmpty()) {
+            if (!trouble.isEmpty() && text(disk, "reason").startsWith(DeniedFile.PREFIX)) {
+                all.add(AccidentTroubles.wrongOwner(status, node));
+            } else if (!trouble.isEmpty()) {
                 boolean owns = each("virtualServers")
                         .anyMatch(server -> text(server, "owner").equals(text(node, "name")));
                 String free = Disk.bytes(disk.path("freeBytes").asLong()) + " free";
@@ -333,6 +336,7 @@ public final class Troubles {
                 frontEndDown(text(frontEnd, "name"), silent > 0 ? now - silent : 0);
             }
         }
+        all.addAll(AccidentTroubles.clonedFrontEnds(status));
         Activity.in(status).missingFrontEnds(status).forEach(name -> frontEndDown(name, 0));
     }
 

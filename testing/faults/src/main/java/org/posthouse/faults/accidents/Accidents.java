@@ -16,7 +16,10 @@ final class Accidents {
         // Clocks
 
         // Disks, files and front ends
+        all.add(new ClonedFrontEnd());
+        all.add(new LostDisk());
         all.add(new Maintenance());
+        all.add(new WrongOwner());
 
         // Exports and reads
 

@@ -1,0 +1,68 @@
+package org.posthouse.faults.accidents;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.posthouse.services.machine.Subprocess;
+import org.posthouse.testkit.ClusterStatus;
+
+/// A node's files are given to another account, first while it is stopped and then while it runs. The node is root's,
+/// without the right to ignore permissions, so it is root that they are given back to.
+final class WrongOwner implements Accident {
+    private static final String NODE = "n2";
+
+    @Override
+    public String name() {
+        return "wrong-owner";
+    }
+
+    @Override
+    public void happen(Scene scene) throws IOException {
+        Path dir = scene.room().folder(NODE);
+        List<String> before = replicas(scene.cluster().status());
+        String repair = "chown -R root: " + dir;
+
+        scene.room().stop(NODE);
+        run("chown -R nobody " + dir.resolve("node/raft/vs2"));
+        scene.room().startUnprivileged(NODE);
+        boolean refused = scene.cluster().ended(NODE, Duration.ofMinutes(1));
+        String said = scene.room().log(NODE).lines().toList().getLast();
+        scene.report().expect(refused && said.contains(repair), "the node refuses to start: %s", said);
+        run(repair);
+        scene.room().startUnprivileged(NODE);
+        scene.awaitWell();
+
+        var _ = scene.cluster().command("move", "vs2", NODE);
+        run("chown -R nobody " + dir.resolve("node"));
+        ClusterStatus status = scene.awaitTrouble(NODE + ": wrong owner or mode");
+        scene.report().expect(!status.troubles().toString().contains("full"), "no disk is said to be full");
+        var _ = scene.cluster()
+                .await(
+                        "others serve",
+                        Duration.ofMinutes(1),
+                        now -> now.online() && now.ownedBy(NODE).isEmpty());
+        scene.awaitMail();
+        scene.type("n1", "status");
+        run(repair);
+        if (!scene.room().runs(NODE)) {
+            scene.report().say("%s had ended itself, and is started as its service manager would", NODE);
+            scene.room().startUnprivileged(NODE);
+        }
+        List<String> after = replicas(scene.awaitWell());
+        scene.report().expect(after.equals(before), "no replica was made anew: %s, then %s", before, after);
+    }
+
+    private static List<String> replicas(ClusterStatus status) {
+        return status.virtualServers().stream()
+                .flatMap(server -> server.replicas().stream()
+                        .filter(replica -> replica.node().equals(NODE))
+                        .map(replica -> server.name() + "." + replica.incarnation()))
+                .toList();
+    }
+
+    /// A running node may delete a file while `chown` walks, which is then tried again.
+    private static void run(String line) throws IOException {
+        var _ = Subprocess.run(List.of("sh", "-c", "for k in 1 2 3; do " + line + " && exit; done; exit 1"));
+    }
+}
