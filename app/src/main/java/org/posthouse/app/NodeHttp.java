@@ -3,7 +3,6 @@ package org.posthouse.app;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.AccessGuard;
@@ -43,6 +42,7 @@ import org.posthouse.webmail.RuleRoutes;
 import org.posthouse.webmail.WebPush;
 import org.posthouse.webmail.WebmailPages;
 import org.posthouse.webmail.calendar.CalendarLinkRoute;
+import org.posthouse.wire.TrustedClock;
 
 /// Wires a node to `admin` and `webmail`: answers the requests that an [HttpRelay] brings. The server is built at
 /// the first one.
@@ -63,7 +63,7 @@ final class NodeHttp implements LinkService {
         this.tasks = new Tasks(
                 node.node(),
                 node::links,
-                InstantSource.system(),
+                TrustedClock.system().stamps(),
                 node.workplace().dir().resolveSibling("tasks.json"));
     }
 
@@ -79,8 +79,11 @@ final class NodeHttp implements LinkService {
     private List<MailRoutes> mailRoutes() {
         return List.of(
                 new HtmlRoutes(access::signingKey, new ImageFetcher(new DnsClient(this::nameServers, QUERY_MAX))),
-                new CollectionRoutes(node::image, InstantSource.system()),
-                new RuleRoutes(access.webmail(), () -> node.image().featureLevel(), InstantSource.system()));
+                new CollectionRoutes(node::image, TrustedClock.system().stamps()),
+                new RuleRoutes(
+                        access.webmail(),
+                        () -> node.image().featureLevel(),
+                        TrustedClock.system().stamps()));
     }
 
     private List<InetSocketAddress> nameServers() {

@@ -3,9 +3,7 @@ package org.posthouse.app;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,10 +137,10 @@ public final class NodeProcess {
                                     () -> image().directory(),
                                     this::reportOverLimit),
                             () -> image().directory(),
-                            InstantSource.system()),
+                            TrustedClock.system().stamps()),
                     this::image,
                     addresses::join,
-                    Clock.system(ZoneId.systemDefault())),
+                    TrustedClock.system().stamps().withZone(ZoneId.systemDefault())),
             scheduler::join);
     private final TraceService trace;
     private final AgentCluster cluster = new AgentCluster(agent);
@@ -226,7 +224,7 @@ public final class NodeProcess {
         NodeImports imports = new NodeImports(agent, secrets, hashes);
         Directory directory = directory(hashes, providers, imports.logins(), redirects(secrets, way, egress));
         IncomingService incoming =
-                new IncomingService(new NodeIncoming(setup.trial(), cluster, transports), InstantSource.system());
+                new IncomingService(new NodeIncoming(setup.trial(), cluster, transports), TrustedClock.system());
         TlsIdentity shown = TlsIdentity.in(tls);
         SpoolSpace spools = new SpoolSpace(own.resolve("spool"), SpoolSpace.Limits.DEFAULT);
         scanners = new ContentScanners(cluster, quarantines::of, spools, own.resolve("spool"));
@@ -381,8 +379,8 @@ public final class NodeProcess {
         OldServers old = new OldServers(
                 address -> Probe.unknown(egress.dialer(), way.get(), setup.name(), address),
                 OldServers.PATIENCE,
-                InstantSource.system());
-        return new Redirects(this::image, this::newestDirectory, secrets::srsKey, InstantSource.system(), old::lack);
+                TrustedClock.system());
+        return new Redirects(this::image, this::newestDirectory, secrets::srsKey, TrustedClock.system(), old::lack);
     }
 
     /// Why a virtual server takes no mail for other domains; empty if it does.

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +37,7 @@ import org.posthouse.smtp.SmtpServer;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,7 +91,9 @@ public final class FrontEnd implements AutoCloseable {
         this.routes = new Routes(links::link);
         this.nodes = new KnownNodes(
                 settings.nodes(), links::seek, peer -> links.link(peer).isPresent());
-        RefusedNodes refused = new RefusedNodes(identity.revocation()::refuse, System::currentTimeMillis);
+        RefusedNodes refused = new RefusedNodes(
+                identity.revocation()::refuse,
+                () -> TrustedClock.system().earliest().toEpochMilli());
         SortedMap<Port, InetSocketAddress> mailPorts = new TreeMap<>(settings.listeners());
         this.https = new HttpsPort(Optional.ofNullable(mailPorts.remove(Port.HTTPS)), this::listen);
         this.doors = new Doors(mailPorts, this::listen);
@@ -123,7 +125,7 @@ public final class FrontEnd implements AutoCloseable {
                 SmtpServer.Surroundings.real(),
                 settings.imap().access().sasl());
         this.spools = new SpoolSpace(settings.spoolFolder(), SpoolSpace.Limits.DEFAULT);
-        this.incoming = new IncomingChecks(policies, spools, InstantSource.system());
+        this.incoming = new IncomingChecks(policies, spools, TrustedClock.system());
         smtp.checks(incoming);
         smtp.relayAccess(RelayAccess.behind(settings.balancers()));
         this.reception = new RemoteReception(locator, routes, spools, settings.smtpPatience());

@@ -13,6 +13,7 @@ import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionServer;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.wire.Listener;
+import org.posthouse.wire.TrustedClock;
 
 /// Carries on IMAP conversations.
 public final class ImapServer extends SessionServer {
@@ -26,7 +27,7 @@ public final class ImapServer extends SessionServer {
 
     /// A server with these settings.
     public ImapServer(ImapSettings settings) {
-        this(settings, InstantSource.system());
+        this(settings, TrustedClock.system());
     }
 
     ImapServer(ImapSettings settings, InstantSource clock) {

@@ -25,6 +25,7 @@ import org.posthouse.sharing.Patience;
 import org.posthouse.wire.Computing;
 import org.posthouse.wire.DeflateDuplex;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.TrustedClock;
 
 /// One IMAP session: what its commands share.
 public final class Session extends ClientSession {
@@ -281,7 +282,7 @@ public final class Session extends ClientSession {
 
     /// For messages that come without a date.
     public static MailDate now() {
-        return new MailDate(System.currentTimeMillis() / 1_000, 0);
+        return new MailDate(TrustedClock.system().latest().getEpochSecond(), 0);
     }
 
     // ---- enabled ----

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +34,7 @@ import org.posthouse.jmap.methods.ThreadChanges;
 import org.posthouse.jmap.methods.ThreadGet;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
 
 /// JMAP for the users of one virtual server. May be called by many threads.
 ///
@@ -56,7 +56,7 @@ public final class Jmap implements AutoCloseable {
     private final EmailIndexes indexes;
     private final JmapCluster cluster;
     private final AccountQuota quotas;
-    private final Journal journal = new Journal(InstantSource.system());
+    private final Journal journal = new Journal(TrustedClock.system());
     private final ChangedFolders changedFolders = new ChangedFolders();
     private final Map<String, JmapMethod> methods = new HashMap<>();
     private final ObjectNode capabilities;

@@ -28,6 +28,7 @@ import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.wire.TrustedClock;
 
 /// What users have uploaded (RFC 8620 section 6). It lies in one mailbox of [Mailbox#UPLOADS], which nobody can open,
 /// and each has a memo from the same log entry that says whose it is.
@@ -216,7 +217,7 @@ public record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax
     }
 
     private boolean expired(Kept kept) {
-        return clock.millis() - kept.millis() > KEPT.toMillis();
+        return TrustedClock.earliest(clock).toEpochMilli() - kept.millis() > KEPT.toMillis();
     }
 
     /// The memos go last: no upload is ever without one.

@@ -29,6 +29,7 @@ import org.posthouse.jmap.methods.VacationResponseGet;
 import org.posthouse.jmap.methods.VacationResponseSet;
 import org.posthouse.jmap.sending.ScheduledMail;
 import org.posthouse.jmap.sieve.JmapSieve;
+import org.posthouse.wire.TrustedClock;
 
 /// The part of JMAP that writes and sends mail, for one virtual server.
 public final class Writing implements Jmap.Extension {
@@ -58,7 +59,7 @@ public final class Writing implements Jmap.Extension {
         this.clock = clock;
         Uploads uploads = new Uploads(clock);
         this.blobs = new Blobs(uploads);
-        this.scheduled = new ScheduledMail(sending, uploads, clock, featureLevel);
+        this.scheduled = new ScheduledMail(sending, uploads, TrustedClock.steady(clock), featureLevel);
     }
 
     public ScheduledMail scheduled() {

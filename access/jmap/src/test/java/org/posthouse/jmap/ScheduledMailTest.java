@@ -114,6 +114,18 @@ class ScheduledMailTest extends WritingFixture {
     }
 
     @Test
+    void aClockThatIsAheadNeitherSendsMailEarlyNorPostponesIt() {
+        clockError = Duration.ofDays(30);
+        String id = schedule();
+        clockError = Duration.ofDays(60);
+        sendDue(store, Duration.ofSeconds(30));
+        assertThat(status(id)).isEqualTo("pending");
+        clockError = Duration.ZERO;
+        sendDue();
+        assertThat(status(id)).isEqualTo("final");
+    }
+
+    @Test
     void invalidTimesAreRefused() {
         for (String parameters : List.of(
                 "HOLDFOR: 'soon'",

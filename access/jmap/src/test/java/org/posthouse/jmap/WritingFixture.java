@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
+import org.posthouse.wire.TrustedClock;
 
 /// For each test, new users Ann and Bob of this virtual server, and Cid of another. Ann has an alias.
 @SuppressWarnings("this-escape")
@@ -27,6 +29,10 @@ public abstract class WritingFixture {
     final String alias = "sales@" + domain;
     final String cid = "cid@" + domain;
     Instant now = Instant.now();
+    /// How far the wall clock is ahead of [#now].
+    Duration clockError = Duration.ZERO;
+    private final TrustedClock clock =
+            new TrustedClock(() -> now.plus(clockError).toEpochMilli(), () -> now.toEpochMilli());
     DirectoryImage directory = new DirectoryImage(
             new TreeMap<>(Map.of(domain, new DirectoryImage.Domain(domain))),
             new TreeMap<>(Map.ofEntries(user("ann", "vs1"), user("bob", "vs1"), user("cid", "vs2"))),
@@ -41,7 +47,7 @@ public abstract class WritingFixture {
     }
 
     Writing writing(MailStore at) {
-        return new Writing(LocalSending.of(at, "vs1", () -> directory, fixture::quotaBytes), () -> now);
+        return new Writing(LocalSending.of(at, "vs1", () -> directory, fixture::quotaBytes), clock.stamps());
     }
 
     @AfterEach

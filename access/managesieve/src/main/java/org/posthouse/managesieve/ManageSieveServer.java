@@ -1,12 +1,12 @@
 package org.posthouse.managesieve;
 
-import java.time.InstantSource;
 import org.posthouse.session.ClientRules;
 import org.posthouse.session.ClientSession;
 import org.posthouse.session.Conversation;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionServer;
 import org.posthouse.wire.Listener;
+import org.posthouse.wire.TrustedClock;
 
 /// Serves ManageSieve sessions: at a front end up to the login, or for one virtual server.
 public final class ManageSieveServer extends SessionServer {
@@ -14,7 +14,7 @@ public final class ManageSieveServer extends SessionServer {
     public static final Login.Outcome NOT_OFFERED = new Login.Denied("", "ManageSieve is not offered for this mailbox");
 
     public ManageSieveServer(ClientRules rules) {
-        super(new SieveProtocol(), rules, InstantSource.system());
+        super(new SieveProtocol(), rules, TrustedClock.system());
     }
 
     @Override

@@ -14,6 +14,7 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.session.LineSession;
 import org.posthouse.session.ReplyBuffer;
+import org.posthouse.wire.TrustedClock;
 
 /// One ManageSieve session. Its token says only whether it has ended.
 final class SieveSession extends LineSession {
@@ -72,7 +73,7 @@ final class SieveSession extends LineSession {
 
     private Action.Done commit(ObjLongConsumer<SieveScripts> edit) throws IOException {
         Action.Remember action = read(scripts -> {
-            edit.accept(scripts, System.currentTimeMillis());
+            edit.accept(scripts, TrustedClock.system().latest().toEpochMilli());
             return scripts.action(ClusterImage.RULES_LEVEL); // the resource cannot be created below that level
         });
         // Refusals are not recorded. A refused DELETESCRIPT must not now delete what the next command has uploaded.

@@ -1,6 +1,7 @@
 package org.posthouse.nntp;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -19,6 +20,7 @@ import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,7 +95,7 @@ public final class ArticleHistory {
     synchronized boolean tend(Duration cutOff) {
         catchUp();
         write();
-        String due = age(cutOff.plus(NewArticle.AHEAD_MAX));
+        String due = age(TrustedClock.earliest(clock).minus(cutOff.plus(NewArticle.AHEAD_MAX)));
         Set<String> old = KIND.in(store).read(AGE, AGE, BATCH_MAX).headMap(due).keySet();
         for (String key : old) {
             String messageId = key.substring(due.length());
@@ -152,7 +154,7 @@ public final class ArticleHistory {
 
     private void note(String messageId, List<Place> places) {
         if (memo(messageId).isEmpty()) {
-            unwritten.put(age(Duration.ZERO) + messageId, NOWHERE);
+            unwritten.put(age(clock.instant()) + messageId, NOWHERE);
         }
         unwritten.put(
                 messageId,
@@ -173,8 +175,8 @@ public final class ArticleHistory {
                 .toList();
     }
 
-    private String age(Duration ago) {
-        return AGE + HexFormat.of().toHexDigits(clock.instant().minus(ago).getEpochSecond());
+    private static String age(Instant time) {
+        return AGE + HexFormat.of().toHexDigits(time.getEpochSecond());
     }
 
     private Optional<String> memo(String key) {

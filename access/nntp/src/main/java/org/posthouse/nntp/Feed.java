@@ -23,6 +23,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.nntp.FeedConnection.Outcome;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +68,7 @@ final class Feed {
         this.pathName = pathName;
         this.peer = peer;
         this.site = site;
-        this.clock = clock;
+        this.clock = TrustedClock.steady(clock);
         this.progress = new FeedProgress(store, peer);
     }
 

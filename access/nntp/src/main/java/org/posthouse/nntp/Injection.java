@@ -146,7 +146,7 @@ public final class Injection {
         if (!article.has("Date")) {
             article.set("Date", now);
         }
-        article.requireRecent(clock.instant(), settings.cutOff().get());
+        article.requireRecent(clock, settings.cutOff().get());
         if (!dated) {
             article.set("Injection-Date", now);
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MailDate;
 import org.posthouse.mail.Octets;
+import org.posthouse.wire.TrustedClock;
 
 /// An article on its way in (RFC 5536). Its header can be changed, its body cannot. Texts are octet strings. What is
 /// wrong with it is thrown as an [ArticleRefusal].
@@ -136,13 +138,13 @@ public final class NewArticle {
     }
 
     /// Refuses what the history may have forgotten, now or when it comes again (RFC 5537 section 3.3).
-    void requireRecent(Instant now, Duration cutOff) {
+    void requireRecent(InstantSource clock, Duration cutOff) {
         Instant written = date("Date");
         Instant injected = has("Injection-Date") ? date("Injection-Date") : written;
-        if (injected.isAfter(now.plus(AHEAD_MAX))) {
+        if (injected.isAfter(TrustedClock.latest(clock).plus(AHEAD_MAX))) {
             throw new ArticleRefusal("Its date is more than a day ahead");
         }
-        if (injected.isBefore(now.minus(cutOff))) {
+        if (injected.isBefore(TrustedClock.earliest(clock).minus(cutOff))) {
             throw new ArticleRefusal("It is older than " + cutOff.toDays() + " days");
         }
     }

@@ -14,6 +14,7 @@ import org.posthouse.session.Login;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionServer;
 import org.posthouse.wire.Listener;
+import org.posthouse.wire.TrustedClock;
 
 /// Carries on NNTP conversations: of a front end up to the log-in, or of one virtual server.
 public final class NewsServer extends SessionServer {
@@ -38,7 +39,7 @@ public final class NewsServer extends SessionServer {
     ///
     /// @param clearLogins the peers' accounts that may log in from an address without TLS
     public NewsServer(ClientRules rules, Function<InetAddress, List<String>> clearLogins) {
-        this(rules, Optional.empty(), clearLogins, InstantSource.system());
+        this(rules, Optional.empty(), clearLogins, TrustedClock.system().stamps());
     }
 
     /// @param pathName its name in Path, Xref and the Message-IDs that it makes

@@ -21,6 +21,7 @@ import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.views.MailboxView;
 import org.posthouse.nntp.ArticleRange.Slice;
 import org.posthouse.sharing.ClusterStores;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +59,7 @@ final class OverviewMemos implements AutoCloseable {
         this.store = store;
         this.pathName = pathName;
         this.history = history;
-        this.clock = clock;
+        this.clock = TrustedClock.steady(clock);
         this.groups = new WatchedGroups(store);
     }
 

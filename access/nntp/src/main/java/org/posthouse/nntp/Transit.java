@@ -51,7 +51,7 @@ public final class Transit {
         filing.requireNew(offered);
         article.required("From");
         article.required("Subject");
-        article.requireRecent(clock.instant(), settings.cutOff().get());
+        article.requireRecent(clock, settings.cutOff().get());
         article.remove("Xref"); // the peer's numbers
         article.path(PathField.relayed(settings.pathName(), peer.site(), article.required("Path")));
         Wildmat allowed = Wildmat.of(peer.groups());

@@ -11,6 +11,7 @@ import org.posthouse.session.Login;
 import org.posthouse.session.Protocol;
 import org.posthouse.session.SessionServer;
 import org.posthouse.wire.Listener;
+import org.posthouse.wire.TrustedClock;
 
 /// Carries on POP3 conversations: of a front end up to the log-in, or of one virtual server.
 public final class Pop3Server extends SessionServer {
@@ -28,7 +29,7 @@ public final class Pop3Server extends SessionServer {
 
     /// @param policy as it is now; of a front end the strictest of all virtual servers
     public Pop3Server(ClientRules rules, Supplier<Pop3Policy> policy) {
-        this(rules, policy, InstantSource.system(), MaildropLocks.PATIENCE);
+        this(rules, policy, TrustedClock.system(), MaildropLocks.PATIENCE);
     }
 
     /// @param lockPatience how long a log-in waits for a maildrop
@@ -57,7 +58,7 @@ public final class Pop3Server extends SessionServer {
     }
 
     Instant now() {
-        return clock.instant();
+        return TrustedClock.earliest(clock);
     }
 
     /// The line with which a listener sends clients away.

@@ -19,6 +19,7 @@ import org.posthouse.link.SessionUpdate;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.Duplex;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +60,7 @@ public abstract class SessionServer {
     protected SessionServer(Protocol protocol, ClientRules rules, InstantSource clock) {
         this.protocol = protocol;
         this.rules = rules;
-        this.clock = clock;
+        this.clock = TrustedClock.steady(clock);
         this.counts = new SessionCounts(rules.counts().connectionsPerUserMax());
     }
 

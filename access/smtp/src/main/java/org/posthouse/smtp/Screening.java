@@ -24,6 +24,7 @@ import org.posthouse.mailauth.Spf;
 import org.posthouse.mailauth.TimedCheck;
 import org.posthouse.mailauth.Verdicts;
 import org.posthouse.mailstore.Attributes;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -167,7 +168,7 @@ final class Screening {
                 client,
                 message,
                 new Verdicts.LocalPolicy(most, policy.get(MailSettings.TRUSTED_SEALERS)),
-                checks.clock.instant());
+                TrustedClock.earliest(checks.clock));
         reverseDns = Optional.of(verdicts.reverseDns());
         return verdicts;
     }

@@ -12,6 +12,7 @@ import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.Listener;
+import org.posthouse.wire.TrustedClock;
 
 /// The SMTP, submission and LMTP server: one conversation for each [#serve], on the caller's thread.
 public final class SmtpServer {
@@ -32,7 +33,8 @@ public final class SmtpServer {
     public record Surroundings(InstantSource clock, ZoneId zone, Supplier<String> ids, Pause pause) {
         /// The system's clock and zone, a strong random generator, and a real pause.
         public static Surroundings real() {
-            return new Surroundings(InstantSource.system(), ZoneId.systemDefault(), DeliveryIds::random, Thread::sleep);
+            return new Surroundings(
+                    TrustedClock.system().stamps(), ZoneId.systemDefault(), DeliveryIds::random, Thread::sleep);
         }
     }
 

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,6 +18,7 @@ import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.session.Login;
 import org.posthouse.wire.Duplex;
 import org.posthouse.wire.StreamDuplex;
+import org.posthouse.wire.TrustedClock;
 
 /// Makes the requests of somebody who reads and writes, so that their code has run before a failover needs it.
 public final class JmapRehearsal {
@@ -65,7 +65,8 @@ public final class JmapRehearsal {
     /// @param login lets anybody into a store that is thrown away
     /// @throws IOException if a request fails
     public static void run(JmapService service, Login login) throws IOException {
-        Writing writing = new Writing(new Sending(List::of, Optional::empty), InstantSource.system());
+        Writing writing = new Writing(
+                new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
         try (Jmap jmap = new Jmap(_ -> 0, Optional::empty, writing)) {
             Dav dav = new Dav(_ -> 0, CalendarScheduler.ofNobody());
             new JmapRehearsal(service, new JmapService.Served(login, jmap, writing.blobs(), dav, () -> false)).run();

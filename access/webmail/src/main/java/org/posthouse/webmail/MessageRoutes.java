@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +17,7 @@ import org.posthouse.mail.Headers;
 import org.posthouse.webmail.ShownMessage.Part;
 import org.posthouse.webmail.calendar.Invitation;
 import org.posthouse.wire.Computing;
+import org.posthouse.wire.TrustedClock;
 
 /// What the page needs to show, quote or answer a message, beyond JMAP's properties. In each path, `emailId` may be
 /// followed by `_` and the parts that lead to an attached message, as in a blob id.
@@ -160,7 +160,11 @@ final class MessageRoutes implements MailRoutes {
                 .map(FoundInvitation::invitation)
                 .filter(Invitation::canBeAnswered)
                 .orElseThrow(() -> new Problem(409, "the message has no invitation that can be answered"));
-        String reply = invitation.reply(visit.query("name").orElse(""), address, answer, Instant.now());
+        String reply = invitation.reply(
+                visit.query("name").orElse(""),
+                address,
+                answer,
+                TrustedClock.system().latest());
         visit.send(JsonNodeFactory.instance.objectNode().put("calendar", reply));
     }
 }

@@ -9,13 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.posthouse.wire.ClockReport;
@@ -26,25 +22,23 @@ import org.slf4j.LoggerFactory;
 /// Looks after the [TrustedClock] of a node or front end: compares it with the nodes' clocks, and keeps it in a file
 /// for the next start.
 public final class ClockKeeper implements LinkService {
-    /// Kind of the call: the caller's [ClockReport], answered by the node's.
-    public static final String KIND = "clock";
-
-    /// Kind of the call by which an operator confirms the wall clock. The answer is the report afterwards.
-    public static final String ACCEPT = "clock-accept";
-
+    private static final String KIND = "clock";
+    private static final String ACCEPT = "clock-accept";
     private static final String FILE = "clock";
     private static final Duration ASK_EVERY = Duration.ofSeconds(2);
     private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
-    private static final Duration HEARD_FOR = Duration.ofSeconds(15);
+    private static final Duration ACCEPTED_WITHIN = Duration.ofSeconds(30);
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
+
+    /// A starting process asks more often, to have its peers' word before it owns anything.
+    private static final Duration FIRST_ASK_EVERY = Duration.ofMillis(200);
+
+    private static final int FIRST_ROUNDS = 25;
     private static final Logger LOG = LoggerFactory.getLogger(ClockKeeper.class);
 
     private final TrustedClock clock;
     private final Path file;
-    private final Map<String, Heard> heard = new ConcurrentHashMap<>(); // by peer
     private volatile Supplier<List<Link>> nodes = List::of;
-
-    private record Heard(ClockReport report, long nanos) {}
 
     /// @param folder the process's own
     public ClockKeeper(TrustedClock clock, Path folder) {
@@ -68,7 +62,7 @@ public final class ClockKeeper implements LinkService {
 
     /// Answers the peers and operators of a node.
     public void register(LinkServices services) {
-        services.register(KIND, LinkServices::everyone, this);
+        services.registerVital(KIND, LinkServices::everyone, this);
         services.register(ACCEPT, LinkServices::nodesAndFullOperators, this);
     }
 
@@ -82,32 +76,32 @@ public final class ClockKeeper implements LinkService {
 
     private void run() {
         long saved = System.nanoTime() - SAVE_EVERY.toNanos();
-        boolean distrusted = false;
-        while (true) {
+        boolean doubted = false;
+        for (long round = 0; ; round++) {
             compare(false);
-            ClockReport report = clock.report();
-            boolean changed = distrusted != (report.aheadMillis() != 0);
+            long ahead = clock.aheadMillis();
+            boolean changed = doubted != (ahead != 0);
             if (changed) {
-                distrusted = !distrusted;
-                log(report);
+                doubted = !doubted;
+                log(ahead);
             }
             if (changed || System.nanoTime() - saved >= SAVE_EVERY.toNanos()) {
                 save();
                 saved = System.nanoTime();
             }
-            LockSupport.parkNanos(ASK_EVERY.toNanos());
+            LockSupport.parkNanos((round < FIRST_ROUNDS ? FIRST_ASK_EVERY : ASK_EVERY).toNanos());
         }
     }
 
-    private static void log(ClockReport report) {
-        if (report.aheadMillis() == 0) {
+    private static void log(long aheadMillis) {
+        if (aheadMillis == 0) {
             LOG.info("This machine's clock is trusted again.");
         } else {
             LOG.warn(
-                    "This machine's clock shows {}, but by this process's count or by its peers it is {}. Nothing"
-                            + " expires by that clock until it is corrected or borne out; see 'posthouse status'.",
-                    Instant.ofEpochMilli(report.wall()),
-                    Instant.ofEpochMilli(report.trusted()));
+                    "This machine's clock is {} seconds {} the time that this process or its peers have counted."
+                            + " Nothing expires by it until it is corrected or confirmed; see 'posthouse status'.",
+                    Math.abs(aheadMillis) / 1000,
+                    aheadMillis > 0 ? "ahead of" : "behind");
         }
     }
 
@@ -115,10 +109,7 @@ public final class ClockKeeper implements LinkService {
         List<ClockReport> answers = new ArrayList<>();
         for (Link node : nodes.get()) {
             try {
-                ClockReport answer =
-                        read(node.call(new Opening(KIND, new TreeMap<>()), write(clock.report()), ANSWER_MAX));
-                heard.put(node.peer(), new Heard(answer, System.nanoTime()));
-                answers.add(answer);
+                answers.add(ask(node));
             } catch (IOException e) {
                 // A node of an earlier release does not know the call.
                 LOG.debug("Failed to ask {} for the time, will retry: {}", node.peer(), e.getMessage());
@@ -127,7 +118,7 @@ public final class ClockKeeper implements LinkService {
         clock.hear(answers, confirmed);
     }
 
-    private void save() {
+    private synchronized void save() {
         Path next = file.resolveSibling(FILE + ".next");
         try {
             Files.writeString(
@@ -143,39 +134,35 @@ public final class ClockKeeper implements LinkService {
         }
     }
 
-    /// What this process and the peers that it has heard lately say, by peer name.
-    ///
-    /// @param self this process's name as a peer
-    public SortedMap<String, ClockReport> reports(String self) {
-        heard.values().removeIf(each -> System.nanoTime() - each.nanos() > HEARD_FOR.toNanos());
-        SortedMap<String, ClockReport> reports = new TreeMap<>();
-        heard.forEach((peer, each) -> reports.put(peer, each.report()));
-        reports.put(self, clock.report());
-        return reports;
-    }
-
     @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+    public byte[] call(Link from, Opening head, byte[] request) {
         if (head.kind().equals(ACCEPT)) {
             LOG.info("{} confirms this machine's clock.", from.peer());
             compare(true);
-        } else if (LinkServices.nodesAndFrontEnds(from.peer())) {
-            heard.put(from.peer(), new Heard(read(request), System.nanoTime()));
+            save();
         }
-        return write(clock.report());
-    }
-
-    private static byte[] write(ClockReport report) {
+        ClockReport report = clock.report();
         return (report.trusted() + " " + report.wall() + " " + report.witness()).getBytes(US_ASCII);
     }
 
-    /// Reads the answer to either call. Later releases may add words to it.
-    public static ClockReport read(byte[] message) throws IOException {
-        String[] words = new String(message, US_ASCII).split(" ", -1);
+    /// Asks a node for the time.
+    public static ClockReport ask(Link node) throws IOException {
+        return call(node, KIND, ANSWER_MAX);
+    }
+
+    /// Tells a node that its wall clock is right. It is a witness afterwards, unless its peers contradict that clock.
+    public static ClockReport accept(Link node) throws IOException {
+        return call(node, ACCEPT, ACCEPTED_WITHIN);
+    }
+
+    /// Later releases may add words to the answer.
+    private static ClockReport call(Link node, String kind, Duration deadline) throws IOException {
+        byte[] answer = node.call(new Opening(kind, new TreeMap<>()), new byte[0], deadline);
+        String[] words = new String(answer, US_ASCII).split(" ", -1);
         try {
             return new ClockReport(Long.parseLong(words[0]), Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new IOException("malformed clock report", e);
+            throw new IOException(node.peer() + " sent a malformed time", e);
         }
     }
 }

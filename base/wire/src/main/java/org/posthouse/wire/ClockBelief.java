@@ -105,6 +105,13 @@ record ClockBelief(long trusted, long lasted, long unprovenFor, boolean outvoted
         return outvoted ? trusted : Math.max(wall, trusted + ahead);
     }
 
+    long aheadMillis(long wall) {
+        if (!agree(wall, trusted)) {
+            return wall - trusted;
+        }
+        return behind > 0 ? behind : -ahead;
+    }
+
     ClockReport report(long wall) {
         return new ClockReport(trusted, wall, unprovenFor == 0 && agree(trusted, wall));
     }

@@ -5,10 +5,4 @@ package org.posthouse.wire;
 /// @param trusted the time that it goes by
 /// @param wall what its machine's clock shows
 /// @param witness whether others may go by it: the two times agree, and did so before or on another machine
-public record ClockReport(long trusted, long wall, boolean witness) {
-
-    /// How far the machine's clock is ahead of the trusted time, in milliseconds; 0 if the two agree.
-    public long aheadMillis() {
-        return ClockBelief.agree(wall, trusted) ? 0 : wall - trusted;
-    }
-}
+public record ClockReport(long trusted, long wall, boolean witness) {}

@@ -39,14 +39,39 @@ public final class TrustedClock implements InstantSource {
         return SYSTEM;
     }
 
-    /// [#earliest] of a trusted clock, or the time of any other.
-    public static Instant earliest(InstantSource clock) {
-        return clock instanceof TrustedClock trusted ? trusted.earliest() : clock.instant();
+    /// This clock for code that mostly stamps and dates things: its time is [#latest]. The static methods below reach
+    /// the other readings through it.
+    public InstantSource stamps() {
+        return new Stamps(this);
     }
 
-    /// [#latest] of a trusted clock, or the time of any other.
+    private record Stamps(TrustedClock clock) implements InstantSource {
+        @Override
+        public Instant instant() {
+            return clock.latest();
+        }
+    }
+
+    /// The trusted clock behind [#stamps]; any other clock as it is.
+    public static InstantSource steady(InstantSource clock) {
+        return clock instanceof Stamps stamps ? stamps.clock : clock;
+    }
+
+    /// [#earliest] of a trusted clock or its [#stamps]; the time of any other clock.
+    public static Instant earliest(InstantSource clock) {
+        return steady(clock) instanceof TrustedClock trusted ? trusted.earliest() : clock.instant();
+    }
+
+    /// [#latest] of a trusted clock; the time of any other clock.
     public static Instant latest(InstantSource clock) {
         return clock instanceof TrustedClock trusted ? trusted.latest() : clock.instant();
+    }
+
+    /// Whether a stamp lies in the future, and so was written by a clock that was ahead. It tells nothing about age.
+    ///
+    /// @param now the [#latest] time
+    public static boolean inFuture(long stampMillis, Instant now) {
+        return stampMillis - now.toEpochMilli() > ClockBelief.TOLERANCE_MILLIS;
     }
 
     @Override
@@ -73,8 +98,13 @@ public final class TrustedClock implements InstantSource {
 
     /// Whether the wall clock is contradicted: by the monotonic clock, by the last run, or by peers.
     public boolean doubted() {
+        return aheadMillis() != 0;
+    }
+
+    /// How far the wall clock is ahead of what contradicts it, or if negative, behind; 0 if nothing does.
+    public long aheadMillis() {
         Look look = look(last.get());
-        return look.belief.report(look.wall).aheadMillis() != 0 || look.belief.behind() + look.belief.ahead() > 0;
+        return look.belief.aheadMillis(look.wall);
     }
 
     /// What to tell peers.

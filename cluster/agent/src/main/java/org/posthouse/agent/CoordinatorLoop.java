@@ -12,8 +12,10 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
+import org.posthouse.cluster.coordinator.TimeOfDay;
 import org.posthouse.cluster.node.HeartbeatTable;
 import org.posthouse.replication.GroupMember;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,7 +128,10 @@ final class CoordinatorLoop {
 
     /// Carries out effects until the job has ended.
     private Reply step(CoordinatorMachine.Input input) throws IOException, InterruptedException {
-        for (CoordinatorMachine.Effect effect : machine.step(input, System.currentTimeMillis())) {
+        TrustedClock clock = TrustedClock.system();
+        var time = new TimeOfDay(
+                clock.earliest().toEpochMilli(), clock.millis(), clock.latest().toEpochMilli());
+        for (CoordinatorMachine.Effect effect : machine.step(input, time)) {
             switch (effect) {
                 case CoordinatorMachine.Keep keep -> keep(keep.decided());
                 case CoordinatorMachine.Propose propose -> {

@@ -49,6 +49,7 @@ import org.posthouse.resources.ResourceOpener;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.resources.Services;
 import org.posthouse.resources.Upkeep;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -382,7 +383,7 @@ final class HostedServer implements AutoCloseable {
         failed = false;
         GroupMember member = beginning.begin(group, new Listener(Optional.of(gate)));
         keepLog(member);
-        StoreService service = new StoreService(group, member, System::currentTimeMillis, around.storeLevel());
+        StoreService service = new StoreService(group, member, TrustedClock.system(), around.storeLevel());
         hosting = new Hosting(incarnation, member, Optional.of(new Mail(group, service)));
         store.behind(service);
         upkeep.behind(Housekeeping.besideMail(service));

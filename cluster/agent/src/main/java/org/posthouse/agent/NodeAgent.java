@@ -55,6 +55,7 @@ import org.posthouse.replication.Settings;
 import org.posthouse.resources.ServiceContext;
 import org.posthouse.support.MailCheck;
 import org.posthouse.wire.HolderClock;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -247,8 +248,9 @@ public final class NodeAgent implements AutoCloseable {
                         hosted.cover(image(), heartbeats.peers());
                     });
                     removed.tick(image());
-                    farCopies.observe(image(), heartbeats.facts(), System.currentTimeMillis());
-                    farCopies.save(System.currentTimeMillis());
+                    farCopies.observe(
+                            image(), heartbeats.facts(), TrustedClock.system().millis());
+                    farCopies.save(TrustedClock.system().millis());
                 },
                 HOUSEKEEPING_SECONDS,
                 HOUSEKEEPING_SECONDS,

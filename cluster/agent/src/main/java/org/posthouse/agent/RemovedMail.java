@@ -2,7 +2,6 @@ package org.posthouse.agent;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.posthouse.calendars.CollectionHandOver;
@@ -15,6 +14,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreService;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +64,10 @@ final class RemovedMail {
             }
             if (!removed.heir().isEmpty()) {
                 CollectionHandOver.copy(
-                        UserCollections.openStored(store, stored, InstantSource.system()),
-                        UserCollections.openStored(store, removed.heir(), InstantSource.system()),
+                        UserCollections.openStored(
+                                store, stored, TrustedClock.system().stamps()),
+                        UserCollections.openStored(
+                                store, removed.heir(), TrustedClock.system().stamps()),
                         removed.user().address());
             }
             Action<Action.Done> action = removed.heir().isEmpty()

@@ -38,6 +38,7 @@ import org.posthouse.link.Link;
 import org.posthouse.link.Links;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.index.Digest;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -156,7 +157,8 @@ final class StatusGatherer {
         ClusterImage recorded = groups.named();
         Facts facts = groups.named(heartbeats.facts());
         // Without a quorum nothing is recorded; what this node hears itself is shown all the same.
-        ClusterImage image = Coordinator.seen(recorded, facts, System.currentTimeMillis());
+        ClusterImage image =
+                Coordinator.seen(recorded, facts, TrustedClock.system().millis());
         Map<String, Local> answers = new TreeMap<>();
         Set<String> late = ConcurrentHashMap.newKeySet();
         ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.named(groups)));
@@ -204,7 +206,7 @@ final class StatusGatherer {
     }
 
     private List<SiteStatus> sites(ClusterImage image, Facts facts, List<StatusReport.ServerStatus> servers) {
-        long now = System.currentTimeMillis();
+        long now = TrustedClock.system().millis();
         farCopies.observe(cluster.image(), heartbeats.facts(), now);
         List<String> up = frontEnds(image).stream()
                 .filter(one -> one.state().equals("up") && !one.drained())

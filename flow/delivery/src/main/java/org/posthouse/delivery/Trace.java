@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.wire.Counters;
+import org.posthouse.wire.TrustedClock;
 
 /// Where the steps of messages are told, from the door to a mailbox or another server's answer. Like a log it is one
 /// for the process, and never holds mail up: a step costs one object in a bounded queue, from which another thread
@@ -69,7 +70,7 @@ public final class Trace {
 
     /// Tells of a step that is taken now.
     public static void note(String id, Event event, String sender, List<String> recipients, String text) {
-        note(System.currentTimeMillis(), id, event, sender, recipients, text);
+        note(TrustedClock.system().latest().toEpochMilli(), id, event, sender, recipients, text);
     }
 
     /// The same of a queued message.

@@ -59,7 +59,7 @@ record Mailer(Quarantine quarantine, Site site) {
         try (text;
                 MailStore.Upload upload = store.upload()) {
             text.transferTo(upload);
-            Action.Stamp now = new Action.Stamp(quarantine.now().getEpochSecond(), 0);
+            Action.Stamp now = new Action.Stamp(quarantine.latest().getEpochSecond(), 0);
             Attributes exempt = attributes.with(Attributes.SCANNED, Attributes.EXEMPT);
             DeliveryPlan plan = DeliveryPlan.of(store, id, sender, users, direct.get(false), exempt, now);
             DeliveryPlan.commitOnce(store, plan.entry(upload.finish()));
@@ -79,7 +79,7 @@ record Mailer(Quarantine quarantine, Site site) {
                 "<" + from + ">",
                 to,
                 text.lines().findFirst().orElse(""),
-                quarantine.now().atOffset(ZoneOffset.UTC),
+                quarantine.latest().atOffset(ZoneOffset.UTC),
                 id + from.substring(from.lastIndexOf('@')));
         try {
             send(

@@ -30,6 +30,7 @@ import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.views.MailboxView;
+import org.posthouse.wire.TrustedClock;
 
 /// The quarantine of one virtual server; one object on each node. Methods throw [StoreException] as the store does.
 public final class Quarantine implements IncidentSink {
@@ -221,13 +222,15 @@ public final class Quarantine implements IncidentSink {
 
     /// Deletes what is too old.
     void expire() {
-        Instant before = now().minus(settings().kept());
+        Instant latest = latest();
+        Instant before = TrustedClock.earliest(clock).minus(settings().kept());
         if (usage().messages() > 0) {
             MailboxView all = store.view(mailboxId());
             Parallel.forEach(
                     IntStream.range(0, all.size())
                             .mapToObj(at -> row(all.uid(at)))
                             .flatMap(Optional::stream)
+                            .filter(row -> !TrustedClock.inFuture(row.savedSeconds() * 1000, latest))
                             .takeWhile(row -> row.savedSeconds() < before.getEpochSecond()),
                     row -> delete(row.uid(), _ -> true, "quarantine retention expired"));
         }
@@ -261,6 +264,11 @@ public final class Quarantine implements IncidentSink {
 
     Instant now() {
         return clock.instant();
+    }
+
+    /// The time with which mail is dated.
+    Instant latest() {
+        return TrustedClock.latest(clock);
     }
 
     Incidents incidentLog() {

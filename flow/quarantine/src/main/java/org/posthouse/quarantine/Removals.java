@@ -58,7 +58,7 @@ final class Removals {
         Headers header = copies.getFirst().header(quarantine.store());
         Incident incident = new Incident(
                 id + "." + virtualServer + "." + number,
-                quarantine.now().getEpochSecond(),
+                quarantine.latest().getEpochSecond(),
                 Incident.Source.STORE,
                 StoredMessage.sender(header),
                 "",

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -45,6 +46,7 @@ import org.posthouse.scan.Opinion;
 import org.posthouse.scan.Purpose;
 import org.posthouse.scan.ScanReport;
 import org.posthouse.scan.Verdict;
+import org.posthouse.wire.TrustedClock;
 
 /// A real store, whose owner can be lost after any entry, with three users and an engine that knows one word.
 abstract class QuarantineFixture implements Site, VirusScanner {
@@ -61,6 +63,10 @@ abstract class QuarantineFixture implements Site, VirusScanner {
     QuarantineControl control;
     QuarantineSettings settings = QuarantineSettings.QUIET;
     Instant now = Instant.now();
+    /// How far the wall clock is ahead of [#now].
+    Duration clockError = Duration.ZERO;
+    private final TrustedClock clock =
+            new TrustedClock(() -> now.plus(clockError).toEpochMilli(), () -> now.toEpochMilli());
     String virus = "unknown so far";
     boolean idle = true;
     ClusterImage image = ClusterImage.EMPTY;
@@ -98,7 +104,7 @@ abstract class QuarantineFixture implements Site, VirusScanner {
                         throw e.getCause();
                     }
                 });
-        quarantine = new Quarantine(losing, () -> settings, Tracer.NONE, () -> now);
+        quarantine = new Quarantine(losing, () -> settings, Tracer.NONE, clock);
         control = new QuarantineControl(quarantine, this, this);
     }
 

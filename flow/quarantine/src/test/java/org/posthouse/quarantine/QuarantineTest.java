@@ -131,6 +131,14 @@ class QuarantineTest extends QuarantineFixture {
     }
 
     @Test
+    void aJumpOfTheClockExpiresNothing() {
+        hold("offer", "spam", ANN);
+        clockError = Duration.ofDays(400);
+        chore("retention");
+        assertThat(quarantine.messages()).hasSize(1);
+    }
+
+    @Test
     void verdictsReachTheNextOwnerInBatches() {
         List<Opinion> said =
                 List.of(new Opinion("clam", Purpose.VIRUS, "27", ScanReport.found(Finding.Kind.VIRUS, "Worm")));

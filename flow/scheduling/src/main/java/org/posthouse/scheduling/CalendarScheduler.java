@@ -8,6 +8,7 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.scheduling.share.SharedCalendars;
+import org.posthouse.wire.TrustedClock;
 
 /// A node's scheduling. It keeps nothing that a new owner would miss.
 ///
@@ -38,7 +39,8 @@ public final class CalendarScheduler {
     /// For a scratch mailbox. With nobody in its directory, it never calls or mails.
     public static CalendarScheduler ofNobody() {
         People nobody = new People(DirectoryImage.EMPTY, Registry.EMPTY, "off", ClusterImage.FEATURE_LEVEL);
-        return new CalendarScheduler(() -> nobody, null, null, InstantSource.system());
+        return new CalendarScheduler(
+                () -> nobody, null, null, TrustedClock.system().stamps());
     }
 
     public People people() {

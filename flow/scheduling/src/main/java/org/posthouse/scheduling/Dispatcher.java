@@ -22,6 +22,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.scheduling.itip.InvitationMail;
 import org.posthouse.scheduling.itip.ItipMessage;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +84,8 @@ public final class Dispatcher {
                                 .read("", "", 1)
                                 .isEmpty()) {
                     wake(server.store(), user.get());
-                } else if (scheduler.clock().millis() - row.getValue() > Outbox.ACTIVE_FOR.toMillis()) {
+                } else if (TrustedClock.earliest(scheduler.clock()).toEpochMilli() - row.getValue()
+                        > Outbox.ACTIVE_FOR.toMillis()) {
                     var unlessRenewed = new Action.Remember(
                             active.table(),
                             new TreeMap<>(Outbox.ACTIVE.removing(row.getKey())),
@@ -128,7 +130,7 @@ public final class Dispatcher {
                         attempt(name, blocked, () -> file(user, to, entry) ? List.of() : List.of(to.address()), failed))
                 .orElse(true));
         entry.letters().forEach(mailing -> letters.addAll(post(user, entry, mailing, blocked, failed)));
-        if (scheduler.clock().millis() - entry.millis() > LIFETIME.toMillis()) {
+        if (TrustedClock.earliest(scheduler.clock()).toEpochMilli() - entry.millis() > LIFETIME.toMillis()) {
             calendars.forEach(name -> people.storedAs(name).ifPresent(to -> failed.add(to.address())));
             letters.forEach(mailing -> failed.addAll(mailing.to()));
             calendars.clear();

@@ -3,7 +3,6 @@ package org.posthouse.transport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,6 +34,7 @@ import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -290,7 +290,7 @@ final class Attempt {
     private String signature(OutgoingText.Content content) throws IOException {
         DkimSigner signer = forwarded.isEmpty() ? DkimSigner.ofOwnMail(keys) : new DkimSigner(keys);
         content.writeTo(signer);
-        long seconds = Instant.now().getEpochSecond();
+        long seconds = TrustedClock.system().instant().getEpochSecond();
         String own = message.attributes().has(Attributes.RESENT) ? "" : signer.signature(seconds);
         if (forwarded.isEmpty()) {
             return own;

@@ -19,6 +19,7 @@ import org.posthouse.mail.SystemMail;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.TrustedClock;
 
 /// Finds what a connector's server would reject after a successful login.
 public final class ConnectorCheck {
@@ -160,7 +161,7 @@ public final class ConnectorCheck {
                 "<" + (sender.isEmpty() ? "postmaster@" + domain : sender) + ">",
                 request.recipient,
                 "Posthouse test " + kind,
-                OffsetDateTime.now(ZoneId.systemDefault()),
+                OffsetDateTime.ofInstant(TrustedClock.system().latest(), ZoneId.systemDefault()),
                 id + "@" + domain);
         String text = mail.header() + "\r\nAn administrator sent this with 'posthouse connector test'.";
         return new OutgoingMessage(

@@ -2,7 +2,6 @@ package org.posthouse.transport;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,6 +29,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.TrustedClock;
 
 /// Delivers the cluster's own mail at once and past every queue, with the empty sender. Needs no quorum. Whoever calls
 /// it tries again.
@@ -87,7 +87,7 @@ public record DirectMail(
                     user.virtualServer(),
                     "",
                     List.of(recipient),
-                    new Action.Stamp(Instant.now().getEpochSecond(), 0),
+                    new Action.Stamp(TrustedClock.system().latest().getEpochSecond(), 0),
                     text.length,
                     Attributes.NONE.with(Attributes.SCANNED, Attributes.EXEMPT),
                     out -> out.write(text)));

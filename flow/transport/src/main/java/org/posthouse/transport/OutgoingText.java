@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +20,7 @@ import org.posthouse.mail.LineSurvey;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
+import org.posthouse.wire.TrustedClock;
 
 /// A message as it leaves the cluster. First come line ends, folding and encoding, as the server at hand needs them;
 /// then it is signed; then exactly those bytes are sent. What somebody else has signed gets its line ends alone.
@@ -72,7 +72,7 @@ final class OutgoingText {
         return new OutgoingText(() -> new ByteArrayInputStream(text), content -> {
             DkimSigner signer = new DkimSigner(keys);
             content.writeTo(signer);
-            return signer.signature(Instant.now().getEpochSecond());
+            return signer.signature(TrustedClock.system().instant().getEpochSecond());
         });
     }
 

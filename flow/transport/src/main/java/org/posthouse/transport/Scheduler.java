@@ -46,7 +46,7 @@ final class Scheduler implements AutoCloseable {
     private final Deliveries deliveries;
     private final Connections connections;
     private final Transport.Settings settings;
-    private final InstantSource clock;
+    private final QueueAges ages;
     private final long origin = System.nanoTime();
     private final List<Semaphore> wakeups = new ArrayList<>(); // one for each loop
     private final ReentrantLock lock = new ReentrantLock();
@@ -77,7 +77,7 @@ final class Scheduler implements AutoCloseable {
         this.deliveries = deliveries;
         this.connections = connections;
         this.settings = settings;
-        this.clock = clock;
+        this.ages = new QueueAges(clock, System::nanoTime);
 
         this.schedule = new DeliverySchedule(settings.within(), settings.beyond(), connections::eachMax, new Random());
         repeat("transport", () -> asOwner(this::readNew));
@@ -94,6 +94,7 @@ final class Scheduler implements AutoCloseable {
     /// Begins nothing new; what is under way may end.
     void end() {
         reading = null;
+        ages.clear();
         change(schedule::clear);
     }
 
@@ -299,7 +300,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     private boolean older(Queued message, Duration age) {
-        return clock.millis() - message.enteredMillis() >= age.toMillis();
+        return ages.of(message.number(), message.enteredMillis()).compareTo(age) >= 0;
     }
 
     private long now() {

@@ -23,6 +23,7 @@ import org.posthouse.transport.tls.Authorities;
 import org.posthouse.transport.tls.Https;
 import org.posthouse.transport.tls.StsPolicies;
 import org.posthouse.transport.tls.TlsSession;
+import org.posthouse.wire.TrustedClock;
 
 /// The transport of one virtual server, on its owner: takes what waits in the queue to the mailboxes that it is
 /// for, and out of the cluster.
@@ -100,11 +101,12 @@ public final class Transport implements AutoCloseable {
         Postmaster postmaster = new Postmaster(virtualServer, settings.reporter(), store, addresses, clock);
         Https https = new Https(way, dns);
         Tallies tallies = new Tallies(store);
-        this.reports = new DailyReports(virtualServer + " " + settings.reporter(), tallies, postmaster, https, clock);
+        this.reports = new DailyReports(
+                virtualServer + " " + settings.reporter(), tallies, postmaster, https, TrustedClock.steady(clock));
         reports.add(new TlsReport(dns));
         reports.add(new DmarcReport(dns));
         TlsSession.Counter sessions = (domain, session) -> reports.count(TlsReport.NAME, domain, session.row(), 1);
-        StsPolicies policies = new StsPolicies(https, store, sessions, clock);
+        StsPolicies policies = new StsPolicies(https, store, sessions, TrustedClock.steady(clock));
         Router router = new Router(settings.reporter(), dns, Authorities.SYSTEM, policies::of, sessions, new Random());
         this.outside = new Outside(way, router, connections, new LoginAlert(postmaster));
         BooleanSupplier owner = () -> running;

@@ -24,6 +24,7 @@ import org.posthouse.directory.RegistryTable;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -203,7 +204,7 @@ public final class Audit {
     public void maintain() throws IOException {
         files.rescan();
         fetch();
-        files.prune(clock.millis());
+        files.prune(TrustedClock.earliest(clock).toEpochMilli());
     }
 
     private void fetch() {

@@ -15,6 +15,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.RegistryTable;
+import org.posthouse.wire.TrustedClock;
 
 /// Opens, finds and ends sessions. They are in the registry; those begun without a quorum are in the nodes' memory, and
 /// are never good for more than looking.
@@ -128,8 +129,10 @@ final class WebSessions {
         memory.forget();
         ClusterImage image = cluster.image();
         List<Write> over = WebSession.all(image)
-                .filter(session ->
-                        memory.spent(session.key()) || (coordinator && !session.valid(image, clock.millis())))
+                .filter(session -> memory.spent(session.key())
+                        || (coordinator
+                                && !session.valid(
+                                        image, TrustedClock.earliest(clock).toEpochMilli())))
                 .limit(UpdateRegistry.WRITES_MAX / 2)
                 .map(WebSession::removal)
                 .toList();

@@ -39,7 +39,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
         return frontEnds.stream().filter(name -> !listed.contains(name)).toList();
     }
 
-    /// Those of queues, quarantines, news feeds, block lists and backups.
+    /// Those of queues, quarantines, news feeds, block lists, clocks and backups.
     public List<Trouble> troubles(long now) {
         List<Trouble> all = new ArrayList<>();
         servers().forEach((name, server) -> {
@@ -83,6 +83,7 @@ public record Activity(List<Reading> processes, List<String> frontEnds, BackupSt
                             "'posthouse feed list' says why. The feed is retried automatically.")));
         });
         all.addAll(blockListTroubles());
+        ClockTrouble.of(processes).ifPresent(all::add);
         for (BackupStatus.Problem problem : backup.problems(now)) {
             all.add(new Trouble(
                     problem.id(),

@@ -1,5 +1,6 @@
 package org.posthouse.monitoring;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import org.posthouse.link.Opening;
 /// @param failovers virtual servers that it took over unplanned
 /// @param servers that it owns
 /// @param failingBlockLists the cause, by the list's domain
+/// @param clockAheadMillis how far its machine's clock is ahead, or if negative, behind; 0 while it is trusted
 public record Reading(
         String process,
         long started,
@@ -29,7 +31,8 @@ public record Reading(
         long sessions,
         long failovers,
         List<Server> servers,
-        SortedMap<String, String> failingBlockLists) {
+        SortedMap<String, String> failingBlockLists,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long clockAheadMillis) {
     /// The call that answers with one.
     public static final String KIND = "reading";
 

@@ -13,6 +13,7 @@ import org.posthouse.operations.access.TokenOperations;
 import org.posthouse.operations.access.WebAccessOperations;
 import org.posthouse.operations.cluster.AddressOperations;
 import org.posthouse.operations.cluster.AlertOperations;
+import org.posthouse.operations.cluster.ClockOperations;
 import org.posthouse.operations.cluster.ClusterOperations;
 import org.posthouse.operations.cluster.EventOperations;
 import org.posthouse.operations.cluster.FrontEndOperations;
@@ -75,6 +76,7 @@ public final class OperationCatalog {
             // The cluster
             AddressOperations.class,
             AlertOperations.class,
+            ClockOperations.class,
             ClusterOperations.class,
             EventOperations.class,
             FrontEndOperations.class,

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +25,7 @@ import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
+import org.posthouse.wire.TrustedClock;
 
 /// `access.json` in the folder of a node or a front end, read when its process starts: who may connect how often, and
 /// whether OAuth 2 access tokens are taken. Everything has a default, the file too. docs/access.md says more.
@@ -216,6 +216,7 @@ public record AccessFile(
                         some.userClaim().orElse("email"),
                         some.acceptUnverified().orElse(false),
                         Set.of()));
-        return new KeyFileTokens(folder.resolve(keys), expected, InstantSource.system());
+        return new KeyFileTokens(
+                folder.resolve(keys), expected, TrustedClock.system().stamps());
     }
 }

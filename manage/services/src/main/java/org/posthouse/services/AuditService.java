@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +24,7 @@ import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
+import org.posthouse.wire.TrustedClock;
 
 /// The audit log for the command line. A node records each change of the image itself, whatever the operator's program
 /// says; who it is and from where comes from the link.
@@ -48,7 +48,7 @@ public record AuditService(Audit audit) implements LinkService, OperatorSubmissi
                 folder.resolve("audit"),
                 Audit.SHELF_BYTES_MAX,
                 () -> agent.links().standing(),
-                InstantSource.system());
+                TrustedClock.system().stamps());
         var service = new AuditService(audit);
         agent.surround(service);
         audit.register(services);

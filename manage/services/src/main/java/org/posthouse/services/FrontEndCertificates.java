@@ -1,7 +1,6 @@
 package org.posthouse.services;
 
 import java.net.InetSocketAddress;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.posthouse.certificates.CertificateReceiver;
@@ -12,6 +11,7 @@ import org.posthouse.frontend.FrontEnd;
 import org.posthouse.link.LinkServices;
 import org.posthouse.services.machine.FrontEndSetup;
 import org.posthouse.wire.Balancers;
+import org.posthouse.wire.TrustedClock;
 
 /// Wires a front end to `certificates`.
 public final class FrontEndCertificates {
@@ -24,7 +24,7 @@ public final class FrontEndCertificates {
         frontEnd.services()
                 .register(
                         CertificateReceiver.KIND, LinkServices::nodes, new CertificateReceiver(setup.tls(), responder));
-        PortWatch watch = new PortWatch(frontEnd.settings().tls(), balancers, InstantSource.system());
+        PortWatch watch = new PortWatch(frontEnd.settings().tls(), balancers, TrustedClock.system());
         Repeating.start("certificate-ports", () -> {
             List<MailPort> ports = setup.listeners().keySet().stream()
                     .filter(port ->

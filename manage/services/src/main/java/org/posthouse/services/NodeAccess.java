@@ -3,7 +3,6 @@ package org.posthouse.services;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Audit;
@@ -15,6 +14,7 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +35,14 @@ public final class NodeAccess implements Sealing, LinkService {
             ServingNode node, NodeAgent agent, Audit audit, Directory directory, Secrets secrets, AccessFile limits) {
         this.agent = agent;
         this.secrets = secrets;
-        this.access =
-                new Access(node, directory, this, audit, limits.logins(), InstantSource.system(), System::nanoTime);
+        this.access = new Access(
+                node,
+                directory,
+                this,
+                audit,
+                limits.logins(),
+                TrustedClock.system().stamps(),
+                System::nanoTime);
     }
 
     /// Its upkeep ends with the agent.

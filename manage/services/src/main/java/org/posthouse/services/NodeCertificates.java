@@ -3,7 +3,6 @@ package org.posthouse.services;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +45,7 @@ import org.posthouse.support.Rule;
 import org.posthouse.transport.Dialer;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 
 /// Wires a node to `certificates`. Its call `certificates` answers with a [CertificateReport] as JSON.
 public final class NodeCertificates implements Renewer.Cluster, Distributor.Source, CertificateKeys, LinkService {
@@ -62,7 +62,7 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
     private final MailDns dns;
     private final DnsHook hook;
     private final Distributor distributor;
-    private final PortTable table = new PortTable(InstantSource.system());
+    private final PortTable table = new PortTable(TrustedClock.system());
 
     public NodeCertificates(
             NodeSetup setup, NodeAgent agent, Secrets secrets, OutgoingWay way, Dialer dialer, TlsIdentity tls) {
@@ -73,7 +73,7 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
         this.dialer = dialer;
         this.dns = new DnsClient(() -> way.get().nameServers(), DEADLINE);
         this.hook = DnsHook.in(setup.folder());
-        this.distributor = new Distributor(this, this, setup.tls(), InstantSource.system());
+        this.distributor = new Distributor(this, this, setup.tls(), TrustedClock.system());
     }
 
     public void register(LinkServices services) {
@@ -87,7 +87,7 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
     /// @param listen the address of virtual servers that have none of their own
     public void start(String listen) {
         Renewer renewer =
-                new Renewer(this, this, new HostDialer(dns, dialer)::connect, dns, hook, InstantSource.system());
+                new Renewer(this, this, new HostDialer(dns, dialer)::connect, dns, hook, TrustedClock.system());
         long settled = System.nanoTime() + SETTLING.toNanos();
         Repeating.start("certificate-renewal", () -> {
             if (agent.coordinates() && System.nanoTime() - settled > 0) {
@@ -95,7 +95,7 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
             }
         });
         Repeating.start("certificate-delivery", distributor::deliver);
-        PortWatch watch = new PortWatch(tls, Balancers.NONE, InstantSource.system());
+        PortWatch watch = new PortWatch(tls, Balancers.NONE, TrustedClock.system());
         Repeating.start(
                 "certificate-ports",
                 () -> watch.report(ports(listen), agent.links().standing()).forEach(table::put));
@@ -130,7 +130,8 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
     }
 
     private List<MailCheck> checks() {
-        List<MailCheck> checks = new ArrayList<>(report().checks(System.currentTimeMillis()));
+        List<MailCheck> checks =
+                new ArrayList<>(report().checks(TrustedClock.system().millis()));
         acme().request()
                 .filter(Acme.Request::dns)
                 .flatMap(_ -> hook.missing())

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +36,7 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +64,7 @@ public final class NodeProviders implements ProviderCluster, LinkService {
     private final LdapPasswords passwords;
     private final ImportedPasswords imported;
     private final OidcTokens tokens;
-    private final WrongPasswords wrong = new WrongPasswords(InstantSource.system(), this::tellWrong);
+    private final WrongPasswords wrong = new WrongPasswords(TrustedClock.system(), this::tellWrong);
 
     /// Settings to try, or with neither a sync.
     public record Question(Optional<LdapSource> ldap, Optional<OidcProvider> oidc, Set<LdapSync.Flag> flags) {}
@@ -77,11 +77,11 @@ public final class NodeProviders implements ProviderCluster, LinkService {
             CompletableFuture<NodeAgent> agent, Secrets secrets, PasswordVerifier hashes, TokenVerifier ownTokens) {
         this.agent = agent;
         this.secrets = secrets;
-        sync = new LdapSync(this, InstantSource.system(), TIMEOUT);
-        passwords = new LdapPasswords(this, hashes, InstantSource.system(), LOGIN_TIMEOUT);
+        sync = new LdapSync(this, TrustedClock.system(), TIMEOUT);
+        passwords = new LdapPasswords(this, hashes, TrustedClock.system(), LOGIN_TIMEOUT);
         imported = new ImportedPasswords(
                 hashes, () -> image().id(), renewal -> agent.join().submit(renewal, LOGIN_TIMEOUT));
-        tokens = new OidcTokens(this, ownTokens, InstantSource.system(), TIMEOUT);
+        tokens = new OidcTokens(this, ownTokens, TrustedClock.system().stamps(), TIMEOUT);
     }
 
     public ExternalPasswords passwords() {

@@ -24,6 +24,7 @@ import org.posthouse.cluster.flow.Connector;
 import org.posthouse.directory.Recipients.Through;
 import org.posthouse.mail.Octets;
 import org.posthouse.mail.SenderTags;
+import org.posthouse.wire.TrustedClock;
 
 /// What the directory knows of mail that goes on: who is behind a [Redirect], who may post to a list, and under which
 /// sender forwarded mail leaves.
@@ -35,7 +36,7 @@ public final class Redirects {
             () -> {
                 throw new IOException("there is no key for forwarded mail");
             },
-            InstantSource.system());
+            TrustedClock.system());
 
     private final Delegates delegates = new Delegates();
     private final Supplier<ClusterImage> local;

@@ -1,6 +1,7 @@
 package org.posthouse.backup;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.posthouse.cluster.BackupStatus;
@@ -8,6 +9,7 @@ import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.TrustedClock;
 
 /// The jobs that run by themselves, and where the registry has their outcomes. Times are milliseconds since 1970.
 enum BackupSchedule {
@@ -58,6 +60,22 @@ enum BackupSchedule {
         return this == DRILL
                 ? done + BackupStatus.DRILL_EVERY_MILLIS
                 : done + every - Math.floorMod(done - Field.START.number(image), every);
+    }
+
+    /// Like [#due(ClusterImage)], but a time that a wrong clock wrote in the future postpones nothing.
+    ///
+    /// @param latest the latest that it may be now
+    long due(ClusterImage image, Instant latest) {
+        long due = due(image);
+        if (due == Long.MAX_VALUE) {
+            return due;
+        }
+        if (TrustedClock.inFuture(tried.number(image), latest)) {
+            return 0;
+        }
+        boolean misdated = TrustedClock.inFuture(last.number(image), latest)
+                || (tried.number(image) == 0 && TrustedClock.inFuture(Field.SINCE.number(image), latest));
+        return misdated ? tried.number(image) + (this == BACKUP ? RETRY_MILLIS : DRILL_RETRY_MILLIS) : due;
     }
 
     /// Refused if another node has begun since the image was read.

@@ -17,6 +17,7 @@ import org.posthouse.cluster.BackupStatus.Field;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Witness;
 import org.posthouse.jobs.JobRunner;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,10 +70,10 @@ final class Jobs {
             idleSince.put(next, now);
             return;
         }
-        if (next.due(image) <= now
+        long due = next.due(image, TrustedClock.latest(clock));
+        if (due <= now
                 && (reaches(Field.TARGET.text(image))
-                        || (host.coordinates()
-                                && Math.max(idleSince.get(next), next.due(image)) <= now - UNCLAIMED_MILLIS))) {
+                        || (host.coordinates() && Math.max(idleSince.get(next), due) <= now - UNCLAIMED_MILLIS))) {
             runner.offer(next.word(), () -> {
                 try {
                     run(next.request(), image, new ResultDraft());

@@ -35,6 +35,7 @@ import org.posthouse.mailstore.UserMail;
 import org.posthouse.mailstore.apply.ArticleNumbers;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.RecordRestore;
+import org.posthouse.wire.TrustedClock;
 
 /// Restores a virtual server: its accounts, and in their own place also quarantine, memos and the queue.
 final class ServerRestore {
@@ -267,7 +268,8 @@ final class ServerRestore {
             if (tables.contains(table)) {
                 SortedMap<String, String> memos = texts(page);
                 missing.retain(table, memos);
-                memos = restore.writes(table, memos, System.currentTimeMillis());
+                memos = restore.writes(
+                        table, memos, TrustedClock.system().latest().toEpochMilli());
                 count += memos.keySet().stream().filter(MissingItems::isItem).count();
                 if (!memos.isEmpty()) {
                     store.execute(new Action.Remember(table, memos));
@@ -294,7 +296,10 @@ final class ServerRestore {
                 }
                 SortedMap<String, String> memos = texts(page);
                 memos.keySet().removeIf(key -> !lifetimes.contains(RecordLifetime.of(table, key)));
-                var writes = new Action.Remember(table, restore.writes(table, memos, System.currentTimeMillis()));
+                var writes = new Action.Remember(
+                        table,
+                        restore.writes(
+                                table, memos, TrustedClock.system().latest().toEpochMilli()));
                 if (table.equals(previous)) { // The states of its kinds must rise.
                     commits.await();
                 }

@@ -137,6 +137,14 @@ class BackupTest extends WithBackup {
         assertThat(backup).doesNotExist();
         assertThat(Instant.ofEpochMilli(BackupSchedule.BACKUP.due(node.image())))
                 .isEqualTo("2026-03-03T00:40:00Z");
+
+        // The clock was a month ahead all that time. The backup is not put off, and says what is wrong.
+        Files.move(dir.resolve("unmounted"), backup);
+        node.now = node.now.minus(Duration.ofDays(30));
+        node.tick();
+        assertThat(node.status().backupFailure()).contains("lies in the future");
+        assertThat(BackupSchedule.BACKUP.due(node.image(), node.now))
+                .isEqualTo(node.now.plus(Duration.ofMinutes(30)).toEpochMilli());
     }
 
     @Test

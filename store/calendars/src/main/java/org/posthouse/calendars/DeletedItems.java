@@ -154,7 +154,7 @@ public record DeletedItems(UserCollections owner) {
     public boolean expire(Retention retention) {
         return owner.exclusively(() -> {
             Records<Entry> entries = owner.records(ENTRIES);
-            long before = owner.now().minus(retention.time()).getEpochSecond();
+            long before = owner.earliest().minus(retention.time()).getEpochSecond();
             String from = retention.time().isZero() ? "" : DeletionRecords.key(DeletionRecords.number(before));
             var due = entries.read("", from, Records.PAGE);
             if (due.isEmpty() && sum().weight() > retention.userBytes()) {

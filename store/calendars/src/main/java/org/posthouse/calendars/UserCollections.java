@@ -28,6 +28,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.records.VersionedRecords;
+import org.posthouse.wire.TrustedClock;
 
 /// A user's calendars and address books, on the owner of their mail. What is read counts only after [#confirm].
 public final class UserCollections {
@@ -98,6 +99,11 @@ public final class UserCollections {
 
     Instant now() {
         return clock.instant();
+    }
+
+    /// The time that has certainly come.
+    Instant earliest() {
+        return TrustedClock.earliest(clock);
     }
 
     VersionedRecords<StoredItem> items() {

@@ -1,13 +1,14 @@
 package org.posthouse.compliance;
 
 import java.io.IOException;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
 
 /// What one virtual server's jobs need of their node.
 public interface ComplianceHost {
@@ -26,10 +27,20 @@ public interface ComplianceHost {
     /// @return whether it was accepted
     boolean submit(UpdateRegistry update) throws IOException;
 
-    /// Unix time.
-    long seconds();
+    /// The node's [TrustedClock#stamps].
+    InstantSource clock();
+
+    /// Unix time, for stamps.
+    default long seconds() {
+        return clock().instant().getEpochSecond();
+    }
+
+    /// The Unix time that has certainly come, for deleting.
+    default long earliestSeconds() {
+        return TrustedClock.earliest(clock()).getEpochSecond();
+    }
 
     default UserCollections collections(String storedAs) {
-        return UserCollections.openStored(store(), storedAs, () -> Instant.ofEpochSecond(seconds()));
+        return UserCollections.openStored(store(), storedAs, clock());
     }
 }

@@ -77,7 +77,7 @@ final class HoldKeeper implements BackgroundJob {
     }
 
     private boolean ended(ClusterImage image, String user) {
-        return LegalHold.ENDS.get(image, user).orElse(Long.MAX_VALUE) <= host.seconds();
+        return LegalHold.ENDS.get(image, user).orElse(Long.MAX_VALUE) <= host.earliestSeconds();
     }
 
     private boolean submit(Write... writes) throws IOException {

@@ -1,10 +1,12 @@
 package org.posthouse.compliance;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MovingUsers;
@@ -15,10 +17,11 @@ import org.posthouse.mailstore.AccountScan.Folder;
 import org.posthouse.mailstore.AccountScan.Item;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes expired mail, recoverably, since the wall clock may be wrong. Messages enter a folder in UID order, so
+/// Deletes expired mail, recoverably. Messages enter a folder in UID order, so
 /// the first young one ends a folder's scan and tells when the account has to be read again. Nothing is stored.
 final class RetentionSweep implements BackgroundJob {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionSweep.class);
@@ -48,7 +51,7 @@ final class RetentionSweep implements BackgroundJob {
             visits.clear();
             return PAUSE;
         }
-        long now = host.seconds();
+        long now = host.earliestSeconds();
         for (User user : image.directory().users().values()) {
             // Deleting from the copy of an account that is still elsewhere would work against its import.
             List<RetentionRule> own = user.virtualServer().equals(host.group()) && !MovingUsers.there(image, user)
@@ -77,22 +80,31 @@ final class RetentionSweep implements BackgroundJob {
                 .mapToLong(rule -> now + TimeUnit.DAYS.toSeconds(rule.days()))
                 .min()
                 .orElse(Long.MAX_VALUE);
+        Instant latest = host.clock().instant();
         List<Folder> folders = scan.folders(user.storedAs());
         Map<Long, RetentionRule> ruled = rules.of(user, folders);
         rowsRead += folders.size();
         for (Folder folder : folders) {
             RetentionRule rule = ruled.get(folder.id());
             for (long after = 0; rule != null && folder.messages() > 0; ) {
-                List<Item> page =
-                        scan.messages(folder.id(), after, ENTRY_MESSAGES_MAX, item -> rule.expiry(folder, item) > now);
+                // A message that a wrong clock dated in the future does not hold up those after it.
+                Predicate<Item> young = item ->
+                        rule.expiry(folder, item) > now && !TrustedClock.inFuture(item.savedSeconds() * 1000, latest);
+                List<Item> page = scan.messages(folder.id(), after, ENTRY_MESSAGES_MAX, young);
                 rowsRead += page.size();
                 List<Long> expired = page.stream()
                         .filter(item -> rule.expiry(folder, item) <= now)
                         .map(Item::uid)
                         .toList();
                 if (expired.isEmpty()) {
-                    next = page.isEmpty() ? next : Math.min(next, rule.expiry(folder, page.getFirst()));
-                    break;
+                    next = page.stream()
+                            .mapToLong(item -> rule.expiry(folder, item))
+                            .reduce(next, Math::min);
+                    if (page.size() < ENTRY_MESSAGES_MAX || young.test(page.getLast())) {
+                        break;
+                    }
+                    after = page.getLast().uid();
+                    continue;
                 }
                 long count = MailRemovals.remove(
                         host.store(), CommandId.NONE, new Action.Remove(folder.id(), UidSet.of(expired), true));

@@ -94,6 +94,23 @@ final class RetentionSweepTest {
     }
 
     @Test
+    void aWrongClockNeitherShortensATermNorHoldsUpLaterMail() {
+        rule("*", "*", 10);
+        RetentionSweep sweep = new RetentionSweep(host);
+        host.add(ANN, "Before", 1, "x");
+        host.missetClock(300);
+        host.add(ANN, "Ahead", 1001, "x");
+        assertThat(after(0, sweep)).contains("Before 1");
+        host.missetClock(-300);
+        host.add(ANN, "Behind", 1, "x");
+        host.missetClock(0);
+        host.add(ANN, "Ahead", 1, "x");
+
+        assertThat(after(9, sweep)).containsExactlyInAnyOrder("Before 1", "Ahead 1002", "Behind 1");
+        assertThat(after(1, sweep)).containsExactly("Ahead 1001");
+    }
+
+    @Test
     void nothingExpiresBeforeItsUserHasMovedIn() {
         rule("*", "*", 1);
         host.add(ANN, "INBOX", 1, "x");

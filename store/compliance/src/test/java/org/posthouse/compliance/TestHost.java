@@ -3,6 +3,7 @@ package org.posthouse.compliance;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,7 @@ import org.posthouse.mailstore.index.Meta;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.replication.LocalLog;
+import org.posthouse.wire.TrustedClock;
 
 /// A real store and real decisions, with a clock that tests set.
 final class TestHost implements ComplianceHost, AutoCloseable {
@@ -51,6 +53,8 @@ final class TestHost implements ComplianceHost, AutoCloseable {
     private final StoreService service;
     private ClusterImage image;
     private long seconds = 1_800_000_000;
+    private long wrongSeconds;
+    private final TrustedClock clock = new TrustedClock(() -> (seconds + wrongSeconds) * 1000, () -> seconds * 1000);
 
     TestHost(Path folder) {
         var storage = new FirstPlan.PlannedResource(
@@ -65,7 +69,7 @@ final class TestHost implements ComplianceHost, AutoCloseable {
         apply(List.of(new Event.UserPut(ANN), new Event.UserPut(BOB)));
         var group = new StorageGroup(
                 folder, memory, StoreSettings.defaults().withUses(Map.of("Papierkorb", "\\Trash")), new Gate("n1.1"));
-        service = new StoreService(group, new LocalLog(group), () -> seconds * 1000, () -> Meta.LEVEL);
+        service = new StoreService(group, new LocalLog(group), clock, () -> Meta.LEVEL);
         group.gate().leaderReady(1);
         service.proposeOpen(1).join();
     }
@@ -84,6 +88,11 @@ final class TestHost implements ComplianceHost, AutoCloseable {
 
     void passDays(int days) {
         seconds += TimeUnit.DAYS.toSeconds(days);
+    }
+
+    /// Sets the wall clock so many days ahead of the true time.
+    void missetClock(int days) {
+        wrongSeconds = TimeUnit.DAYS.toSeconds(days);
     }
 
     <R> R run(Action<R> action) {
@@ -155,8 +164,8 @@ final class TestHost implements ComplianceHost, AutoCloseable {
     }
 
     @Override
-    public long seconds() {
-        return seconds;
+    public InstantSource clock() {
+        return clock.stamps();
     }
 
     @Override

@@ -216,7 +216,7 @@ public final class Housekeeping implements AutoCloseable {
         if (yields) {
             return;
         }
-        scrubber.round(now, TimeUnit.SECONDS.toMillis(store.wallSeconds()), Duration.ofNanos(nanos));
+        scrubber.round(now, TimeUnit.SECONDS.toMillis(store.earliestSeconds()), Duration.ofNanos(nanos));
         if (store.hasRoom()) {
             summarizer.ifPresent(Summarizer::run);
         }
@@ -250,7 +250,7 @@ public final class Housekeeping implements AutoCloseable {
         moreToExpire = false;
         if (nowNanos - foldersNanos >= by.expireEvery.toNanos()) {
             foldersNanos = nowNanos;
-            for (Action.Remove old : PublicExpiry.due(store, store.wallSeconds())) {
+            for (Action.Remove old : PublicExpiry.due(store, store.earliestSeconds())) {
                 Action.Expunged _ = store.execute(CommandId.NONE, old, EXPIRE_TIMEOUT);
             }
         }

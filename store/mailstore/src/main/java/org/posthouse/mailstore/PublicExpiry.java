@@ -1,5 +1,6 @@
 package org.posthouse.mailstore;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -7,9 +8,10 @@ import java.util.concurrent.locks.Lock;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.wire.TrustedClock;
 
-/// Finds the messages that have been in a public folder for longer than its setting allows. Their age is by the wall
-/// clock, which may be wrong, so they are kept for `undelete` like mail that somebody deleted.
+/// Finds the messages that have been in a public folder for longer than its setting allows. They are kept for
+/// `undelete` like mail that somebody deleted.
 final class PublicExpiry {
     /// Of one folder in one round.
     private static final int MESSAGES_MAX = 10_000;
@@ -22,7 +24,8 @@ final class PublicExpiry {
             String days = folder.values().get(PublicMetadata.EXPIRE_DAYS);
             if (days != null && days.matches("[1-9]\\d{0,5}")) {
                 long before = nowSeconds - TimeUnit.DAYS.toSeconds(Long.parseLong(days));
-                UidSet old = savedBefore(store.group(), folder.id(), before);
+                UidSet old =
+                        savedBefore(store.group(), folder.id(), before, Instant.ofEpochSecond(store.wallSeconds()));
                 if (!old.isEmpty()) {
                     due.add(new Action.Remove(folder.id(), old, true));
                 }
@@ -31,16 +34,18 @@ final class PublicExpiry {
         return due;
     }
 
-    /// Messages come in the order of their UIDs, so the first young one ends the search.
-    private static UidSet savedBefore(StorageGroup group, long folder, long seconds) {
+    /// Messages come in the order of their UIDs, so the first young one ends the search, unless it is dated in
+    /// the future.
+    private static UidSet savedBefore(StorageGroup group, long folder, long seconds, Instant now) {
         UidSet.Builder old = new UidSet.Builder();
         int[] left = {MESSAGES_MAX};
         byte[] prefix = Keys.ofMailbox(Keys.MESSAGE, folder);
         Lock using = group.use();
         try {
             group.index().scan(prefix, prefix, (key, value) -> {
-                if (Rows.Message.decode(value).savedSeconds() >= seconds) {
-                    return false;
+                long saved = Rows.Message.decode(value).savedSeconds();
+                if (saved >= seconds) {
+                    return TrustedClock.inFuture(saved * 1000, now);
                 }
                 old.add(Keys.uidOfMessage(key));
                 return --left[0] > 0;

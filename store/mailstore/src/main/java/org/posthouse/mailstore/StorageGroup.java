@@ -237,7 +237,7 @@ public final class StorageGroup implements ReplicatedState {
             closeSegmentIfFull();
             Meta next = meta.copy();
             next.applied = position;
-            next.timeMillis = Math.max(next.timeMillis, entry.timeMillis());
+            next.timeMillis = ApplyEntry.timeAfter(meta, entry);
             try (Transaction rows = new Transaction(index, hotRows)) {
                 work = new Work(index, segments, rows, next, position.index(), views::has);
                 try {

@@ -31,6 +31,7 @@ import org.posthouse.replication.ReplicatedLog;
 import org.posthouse.replication.ReplicationException;
 import org.posthouse.wire.Rush;
 import org.posthouse.wire.ShortWaits;
+import org.posthouse.wire.TrustedClock;
 
 /// The mail store of one virtual server on a node that has a replica of it: reads come from the storage group,
 /// mutations go through the log, and the gate decides whether this node may do either.
@@ -49,6 +50,7 @@ public final class StoreService implements MailStore {
     private final ReplicatedLog log;
     private final Gate gate;
     private final LongSupplier wallMillis;
+    private final LongSupplier earliestMillis;
     private final IntSupplier commonLevel;
     private final Reads reads;
     private final StoreSource source;
@@ -66,6 +68,21 @@ public final class StoreService implements MailStore {
     /// @param wallMillis the clock that entries carry, Unix time
     /// @param commonLevel the highest level that every node can apply by (HACKING.md, "What is stored")
     public StoreService(StorageGroup group, ReplicatedLog log, LongSupplier wallMillis, IntSupplier commonLevel) {
+        this(group, log, wallMillis, wallMillis, commonLevel);
+    }
+
+    /// A store whose entries carry the clock's latest time, and whose public folders expire by its earliest.
+    public StoreService(StorageGroup group, ReplicatedLog log, TrustedClock clock, IntSupplier commonLevel) {
+        this(group, log, clock.stamps()::millis, () -> clock.earliest().toEpochMilli(), commonLevel);
+    }
+
+    private StoreService(
+            StorageGroup group,
+            ReplicatedLog log,
+            LongSupplier wallMillis,
+            LongSupplier earliestMillis,
+            IntSupplier commonLevel) {
+        this.earliestMillis = earliestMillis;
         this.commonLevel = commonLevel;
         this.group = group;
         this.log = log;
@@ -83,7 +100,7 @@ public final class StoreService implements MailStore {
     /// A store whose log has no other member and is at term 1, already owned by this process: for tests, and
     /// for measuring without replication.
     public static StoreService openAlone(StorageGroup group, ReplicatedLog log) {
-        StoreService store = new StoreService(group, log, System::currentTimeMillis);
+        StoreService store = new StoreService(group, log, TrustedClock.system(), () -> 1);
         group.gate().leaderReady(1);
         long version = group.openedBy().map(OpenedBy::imageVersion).orElse(0L) + 1;
         store.proposeOpen(version).join();
@@ -251,6 +268,10 @@ public final class StoreService implements MailStore {
 
     long wallSeconds() {
         return wallMillis.getAsLong() / 1000;
+    }
+
+    long earliestSeconds() {
+        return earliestMillis.getAsLong() / 1000;
     }
 
     /// Whether more than the reserve is free on the disk.

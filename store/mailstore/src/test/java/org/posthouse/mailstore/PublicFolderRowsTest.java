@@ -80,6 +80,18 @@ final class PublicFolderRowsTest {
     }
 
     @Test
+    void aMessageDatedInTheFutureDoesNotHoldUpExpiry(@TempDir Path dir) throws IOException {
+        try (StoreFixture at = new StoreFixture(dir)) {
+            long folder = add(at, "News", 1, -300);
+            add(at, "News", 1, 31);
+            at.run(new Action.Annotate(
+                    folder, Mailbox.PUBLIC, List.of(new Annotation(PublicMetadata.EXPIRE_DAYS, "30"))));
+            assertThat(PublicExpiry.due(at.store, at.store.earliestSeconds()))
+                    .containsExactly(new Action.Remove(folder, UidSet.of(2), true));
+        }
+    }
+
+    @Test
     void aRecoveryPassesTheNumbersThatLostReplicasMayHaveGiven(@TempDir Path dir) throws IOException {
         try (StoreFixture at = new StoreFixture(dir)) {
             long own = at.inbox().id();

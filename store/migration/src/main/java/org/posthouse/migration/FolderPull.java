@@ -1,7 +1,6 @@
 package org.posthouse.migration;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,6 +16,7 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.SyncState.Pair;
+import org.posthouse.wire.TrustedClock;
 
 /// Brings what changed in one folder of the old server here. Every step can be repeated.
 final class FolderPull {
@@ -161,7 +161,8 @@ final class FolderPull {
         } else if (current.stream().anyMatch(pair -> pair.localUid() != pair.remoteUid())
                 || (pass.mode().deletes()
                         && unpaired(current).stream().anyMatch(each -> each.uid() < status.uidNext()))) {
-            long later = Math.max(link.localValidity() + 1, Instant.now().getEpochSecond());
+            long later = Math.max(
+                    link.localValidity() + 1, TrustedClock.system().latest().getEpochSecond());
             link = state.put(link.withLocalValidity(later > 0xffffffffL ? 1 : later));
             state.save(target.uids(link.localValidity(), 0));
         } else {

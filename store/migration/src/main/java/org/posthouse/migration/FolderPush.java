@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.SyncState.Pair;
+import org.posthouse.wire.TrustedClock;
 
 /// Brings what changed in one folder here to the old server. It follows a [FolderPull], which knows a message again
 /// whose APPEND was not remembered; so each arrives once.
@@ -144,7 +144,7 @@ final class FolderPush {
             long used = imap.append(
                     link.remoteName(),
                     Flags.of(Flags.DELETED | Flags.SEEN),
-                    new Action.Stamp(Instant.now().getEpochSecond(), 0),
+                    new Action.Stamp(TrustedClock.system().latest().getEpochSecond(), 0),
                     text.length,
                     new ByteArrayInputStream(text));
             imap.run("UID EXPUNGE " + used);

@@ -25,6 +25,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.Usage;
 import org.posthouse.migration.ImportAccount.Stage;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +65,7 @@ public final class ImportJobs {
         this.node = node;
         this.clock = clock;
         this.runner = runner;
-        this.secrets = new RemoteSecrets(node, clock);
+        this.secrets = new RemoteSecrets(node, TrustedClock.steady(clock));
     }
 
     /// Starts what is due, and ends what is not wanted. To be called a few times a second, by one thread.
@@ -220,7 +221,7 @@ public final class ImportJobs {
 
     private Outcome forward(ImportJob job, User user, ImportAccount entry) {
         boolean moved = entry.stage() == Stage.MOVED_IN;
-        Duration age = Duration.ofMillis(moved ? clock.millis() - entry.movedAt() : 0);
+        Duration age = Duration.ofMillis(moved ? TrustedClock.earliest(clock).toEpochMilli() - entry.movedAt() : 0);
         Duration pause = Duration.ofMillis(Math.clamp(age.toMillis() / 4, SOON.toMillis(), FOLLOW_UP_MAX.toMillis()));
         String trouble = "";
         try {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -26,6 +25,7 @@ import org.posthouse.session.Login;
 import org.posthouse.session.Upstream;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.SocketDeadline;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +42,7 @@ public final class RemoteLogins implements ExternalPasswords {
     private final PasswordVerifier hashes;
     private final ImportedPasswords renewals;
     private final RemoteSecrets secrets;
-    private final WrongPasswords wrong = new WrongPasswords(InstantSource.system(), (_, _) -> {});
+    private final WrongPasswords wrong = new WrongPasswords(TrustedClock.system(), (_, _) -> {});
     private final String salt = RandomSecrets.token();
     private final Semaphore checks = new Semaphore(CHECKS_MAX);
 
@@ -50,7 +50,7 @@ public final class RemoteLogins implements ExternalPasswords {
     public RemoteLogins(ImportNode node, PasswordVerifier hashes) {
         this.node = node;
         this.hashes = hashes;
-        this.secrets = new RemoteSecrets(node, InstantSource.system());
+        this.secrets = new RemoteSecrets(node, TrustedClock.system());
         this.renewals = new ImportedPasswords(hashes, () -> node.image().id(), node::submit);
     }
 

@@ -158,6 +158,9 @@ final class RestoreCampaign extends Campaign {
         old.command("backup", "setup", "--to", backup, "--key-file", key, "--keep", KEEP, "--every=30d", "--at=23:59");
         for (int day = days; day > 0; day--) {
             old.setClock(Duration.ofDays(-day));
+            if (old.command("status").contains("clock accept")) { // an earlier release believes any clock
+                old.command("clock", "accept");
+            }
             for (String recipient : MAILBOXES.keySet()) {
                 if (!send(old, "m" + ids.incrementAndGet(), recipient, 500_000)) {
                     throw new IOException("the first cluster does not accept mail for " + recipient);

@@ -1,7 +1,6 @@
 package org.posthouse.imap.commands;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.session.AccessKeys;
+import org.posthouse.wire.TrustedClock;
 
 /// GENURLAUTH (RFC 4467 section 7): signs URLs of messages in the user's own mailboxes.
 final class GenUrlAuthCommand implements ImapCommand {
@@ -67,7 +67,7 @@ final class GenUrlAuthCommand implements ImapCommand {
         if (!session.user().equals(url.user())) {
             throw new Bad("The URL must name the user who is logged in");
         }
-        if (url.expires() != null && !Instant.now().isBefore(url.expires())) {
+        if (url.expires() != null && !TrustedClock.system().latest().isBefore(url.expires())) {
             throw new Bad("The URL has expired");
         }
         return url;

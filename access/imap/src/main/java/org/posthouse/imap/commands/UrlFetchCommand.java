@@ -1,7 +1,6 @@
 package org.posthouse.imap.commands;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.posthouse.imap.Decoder;
@@ -16,6 +15,7 @@ import org.posthouse.imap.fetch.MessageWriter;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.TrustedClock;
 
 /// URLFETCH (RFC 4467 section 7): what signed URLs name, each in a line of its own; NIL where a URL names nothing, is
 /// not signed, not for this user, or not valid any more. Which of these it is, is not told.
@@ -55,7 +55,8 @@ final class UrlFetchCommand implements ImapCommand {
     private static UrlContent content(Session session, String text) throws IOException {
         ImapUrl url = ImapUrl.parse(text).orElse(null);
         boolean usable = url != null && url.token() != null && url.user() != null && url.mailbox() != null;
-        if (!usable || !UrlAuth.allows(url, session.user(), Instant.now())) {
+        if (!usable
+                || !UrlAuth.allows(url, session.user(), TrustedClock.system().latest())) {
             return null;
         }
         MailStore store = session.store();

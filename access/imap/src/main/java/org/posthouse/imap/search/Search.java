@@ -24,6 +24,7 @@ import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.views.MailboxView;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
+import org.posthouse.wire.TrustedClock;
 
 /// One run over a mailbox, most often the selected one. What is cheap to know is looked at first; rows are read by
 /// the batch, headers from summaries where these have the field, and bodies only where nothing else decides.
@@ -34,7 +35,7 @@ public final class Search {
     private final Selected selected;
     private final MailboxView view;
     private final SearchKey key;
-    private final long nowSeconds = System.currentTimeMillis() / 1_000;
+    private final long nowSeconds = TrustedClock.system().latest().getEpochSecond();
     private final Map<SequenceSet, UidSet> resolved = new HashMap<>();
     private final IdentityHashMap<Needle, SoughtText> texts = new IdentityHashMap<>();
     private final IdentityHashMap<Needle, RemoteText> remoteTexts = new IdentityHashMap<>();

@@ -21,6 +21,7 @@ import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
 
 /// The methods and the capability of RFC 9610, for one virtual server. Address books are in the personal account. The
 /// directory has an account of its own, so that a new colleague does not make clients load all contacts again.
@@ -63,7 +64,7 @@ public final class JmapContacts {
                 () -> image.get().directory(),
                 () -> !image.get().settings().get(MailSettings.DIRECTORY_SEARCH).equals("off"),
                 () -> image.get().featureLevel() >= ClusterImage.CALENDARS_LEVEL,
-                InstantSource.system(),
+                TrustedClock.system().stamps(),
                 Runtime.getRuntime().maxMemory() / 4);
     }
 

@@ -25,6 +25,7 @@ import org.posthouse.jmap.Submissions;
 import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.sending.ScheduledMail;
 import org.posthouse.mailstore.records.VersionedRecords;
+import org.posthouse.wire.TrustedClock;
 
 /// `EmailSubmission/set` (RFC 8621 section 7.5).
 public record EmailSubmissionSet(Sending sending, ScheduledMail scheduled, EmailSet emails, InstantSource clock)
@@ -71,7 +72,13 @@ public record EmailSubmissionSet(Sending sending, ScheduledMail scheduled, Email
         for (Map.Entry<String, ObjectNode> each : set.create().entrySet()) {
             try {
                 NewSubmission submission = NewSubmission.check(
-                        call, account, sending, each.getKey(), each.getValue(), clock.instant(), scheduled.delayMax());
+                        call,
+                        account,
+                        sending,
+                        each.getKey(),
+                        each.getValue(),
+                        TrustedClock.steady(clock).instant(),
+                        scheduled.delayMax());
                 String moveTo = moveTo(call, each.getValue());
                 if (!moveTo.isEmpty() && account.mailbox(moveTo).isEmpty()) {
                     throw SetError.invalid("onSend", "there is no such mailbox");
@@ -141,7 +148,7 @@ public record EmailSubmissionSet(Sending sending, ScheduledMail scheduled, Email
                             () -> answer.notDestroyed(id, SetError.notFound()));
         }
         String own = Long.toString(records.state()); // of what is trimmed the client learns by `changes`
-        Submissions.trim(account, records, held, clock.instant());
+        Submissions.trim(account, records, held, TrustedClock.earliest(clock));
         steps.memos().putAll(records.writes());
         return answer.end(own).set(SUCCEEDED, succeeded);
     }

@@ -143,7 +143,8 @@ public final class ScheduledMail {
 
     /// Whether [#sendDue] may find work. Reads nothing.
     public boolean isDue() {
-        return clock.millis() >= nextScanMillis.get();
+        long waitMillis = nextScanMillis.get() - clock.millis();
+        return waitMillis <= 0 || waitMillis > SCAN_EVERY.toMillis(); // the latter if the clock was set back
     }
 
     /// Sends what is due. One call at a time.

@@ -33,6 +33,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.Records;
 import org.posthouse.mailstore.records.VersionedRecords;
 import org.posthouse.smtp.Submitter;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -200,7 +201,7 @@ final class ScheduledRun {
         ScheduledSend claimed = replace(send.claimed(new ScheduledSend.Claim(now.toEpochMilli(), server, users)));
         Answer answer;
         try (InputStream in = body.stream(0, body.length())) {
-            answer = submitter.send(client, accepted, send.deliveryId(), now, in);
+            answer = submitter.send(client, accepted, send.deliveryId(), TrustedClock.latest(mail.clock), in);
         }
         if (answer.positive() || hasLeft(claimed)) {
             sent(claimed);
@@ -237,7 +238,7 @@ final class ScheduledRun {
                         .flatMap(found -> found.copies().stream())
                         .anyMatch(copy -> WAITING_IN.contains(copy.mailbox().role())));
         drafts.ifPresent(mailbox -> move(send, mailbox, true));
-        new UnsentNotice(store, user, send, mail.clock.instant())
+        new UnsentNotice(store, user, send, TrustedClock.latest(mail.clock))
                 .deliver(mail.uploads.openHeld(store, user, send.id()));
         finish(send, send.claim() == null ? "canceled" : "final");
     }
@@ -270,7 +271,7 @@ final class ScheduledRun {
         VersionedRecords<ObjectNode> submissions = Submissions.of(account());
         submissions.find(send.id()).ifPresent(record -> {
             record.put("undoStatus", status);
-            submissions.put(send.id(), record, mail.clock.millis());
+            submissions.put(send.id(), record, TrustedClock.latest(mail.clock).toEpochMilli());
         });
         SortedMap<String, String> changes = submissions.writes();
         changes.putAll(ScheduledMail.SENDS.removing(send.id()));

@@ -20,6 +20,7 @@ import org.posthouse.support.ClusterFacts;
 import org.posthouse.support.Comparison;
 import org.posthouse.support.Report;
 import org.posthouse.support.Rule;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +60,7 @@ public final class ScheduledValidation implements AutoCloseable {
             ClusterImage image = cluster.image();
             if (cluster.coordinates()
                     && Heartbeats.millis() - started >= AFTER_START.toMillis()
-                    && due(image, System.currentTimeMillis())) {
+                    && due(image, TrustedClock.system().millis())) {
                 run();
             }
         } catch (IOException | RuntimeException e) {
@@ -87,7 +88,8 @@ public final class ScheduledValidation implements AutoCloseable {
         ClusterImage image = cluster.image().named();
         ClusterFacts facts = new FactsGatherer(this::ask, text -> LOG.debug("validation: {}", text))
                 .gather(image, Arrays.asList(NodeTest.values()), List.of());
-        Report report = Report.of(facts, Catalog.builtIn(), System.currentTimeMillis(), self);
+        Report report =
+                Report.of(facts, Catalog.builtIn(), TrustedClock.system().millis(), self);
         TreeSet<String> findings = new TreeSet<>();
         for (Rule.Verdict verdict : report.with(Rule.Outcome.BROKEN)) {
             verdict.findings().forEach(finding -> findings.add(Comparison.key(verdict.rule(), finding)));

@@ -75,7 +75,13 @@ public sealed interface Command {
     record CreateCluster(ClusterImage planned) implements Internal {}
 
     /// Time has passed; this is what is known. Never accepted from outside.
-    record Tick(Facts facts) implements Internal {}
+    ///
+    /// @param doubtMillis how much earlier it may be than the time of the decision, while a clock is in doubt
+    record Tick(Facts facts, long doubtMillis) implements Internal {
+        public Tick(Facts facts) {
+            this(facts, 0);
+        }
+    }
 
     /// A node without its replica of the cluster group asks under which incarnation it takes part from now on. The
     /// answer has it as `incarnation`.

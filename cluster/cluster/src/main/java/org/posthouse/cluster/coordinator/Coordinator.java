@@ -59,7 +59,7 @@ public final class Coordinator {
         }
         return switch (command) {
             case Command.CreateCluster c -> create(image, c);
-            case Command.Tick c -> tick(image, c.facts(), now);
+            case Command.Tick c -> tick(image, c, now);
             case Command.RejoinNode c -> MembershipDecisions.rejoin(image, c);
             case Command.ReportLost c -> reportLost(image, c);
             case Command.Move c -> move(image, c);
@@ -152,8 +152,8 @@ public final class Coordinator {
 
     /// In this order: who lives, who has opened, whose replicas changed; from that who may own; then what state that
     /// makes.
-    private static Decision tick(ClusterImage image, Facts facts, long now) {
-        Draft draft = new Draft(image, facts, now);
+    private static Decision tick(ClusterImage image, Command.Tick tick, long now) {
+        Draft draft = new Draft(image, tick.facts(), now);
         judgeNodes(draft);
         raiseFeatureLevel(draft);
         Disks.plan(draft);
@@ -167,7 +167,7 @@ public final class Coordinator {
         FarCopyPlanner.plan(draft);
         SeatPlanner.plan(draft);
         AddressPlanner.plan(draft);
-        RemovedUsers.plan(draft);
+        RemovedUsers.plan(draft, now - tick.doubtMillis());
         for (String name : draft.virtualServers()) {
             judgeState(draft, name);
         }

@@ -76,44 +76,52 @@ public final class CoordinatorMachine {
         this.planned = planned;
     }
 
-    /// What to do, in order; the last one is [Propose], [Answer] or [Fail].
-    ///
-    /// @param now milliseconds since 1970
+    /// A step at a time that is not in doubt, in milliseconds since 1970.
     public List<Effect> step(Input input, long now) {
+        return step(input, new TimeOfDay(now, now, now));
+    }
+
+    /// What to do, in order; the last one is [Propose], [Answer] or [Fail].
+    public List<Effect> step(Input input, TimeOfDay time) {
         return switch (input) {
-            case Submitted(ClusterImage image, Command command) -> begin(image, command, null, now);
+            case Submitted(ClusterImage image, Command command) -> begin(image, command, null, time);
             case Tick(ClusterImage image, Facts facts, var certificates) ->
                 image.created()
-                        ? begin(image, new Command.Tick(facts), certificates, now)
-                        : planned.map(first -> begin(image, new Command.CreateCluster(first), null, now))
+                        ? begin(image, new Command.Tick(facts, time.now() - time.earliest()), certificates, time)
+                        : planned.map(first -> begin(image, new Command.CreateCluster(first), null, time))
                                 .orElse(List.of(new Answer(Reply.done(""))));
             case Applied(ClusterImage image, boolean accepted) ->
-                accepted ? holds(proposed, image, now) : decide(image, proposed.command(), now);
+                accepted ? holds(proposed, image, time) : decide(image, proposed.command(), time);
             case Unknown unknown -> List.of(new Fail(unknown.reason()));
         };
     }
 
     private List<Effect> begin(
-            ClusterImage image, Command command, SortedMap<String, Certificates.Certificate> certificates, long now) {
+            ClusterImage image,
+            Command command,
+            SortedMap<String, Certificates.Certificate> certificates,
+            TimeOfDay time) {
         decisions = 0;
         shown = certificates;
-        return decide(image, command, now);
+        return decide(image, command, time);
     }
 
-    private List<Effect> decide(ClusterImage image, Command command, long now) {
+    private List<Effect> decide(ClusterImage image, Command command, TimeOfDay time) {
         if (++decisions > DECISIONS_MAX) {
             return List.of(new Fail(
                     "the cluster configuration changed " + DECISIONS_MAX + " times during this request; try again"));
         }
+        // A removal starts a term after which mail is deleted.
+        long now = command instanceof Command.RemoveUser ? time.latest() : time.now();
         proposed = new Decided(image, command, now, Coordinator.decide(image, command, now));
-        return proposed.decision().events().isEmpty() ? holds(proposed, image, now) : List.of(new Propose(proposed));
+        return proposed.decision().events().isEmpty() ? holds(proposed, image, time) : List.of(new Propose(proposed));
     }
 
-    private List<Effect> holds(Decided decided, ClusterImage image, long now) {
+    private List<Effect> holds(Decided decided, ClusterImage image, TimeOfDay time) {
         List<Effect> effects = new ArrayList<>();
         effects.add(new Keep(decided));
         if (shown != null && image.featureLevel() >= Certificates.LEVEL && image.knowsNot(shown)) {
-            effects.addAll(begin(image, new Command.NoteCertificates(shown), null, now));
+            effects.addAll(begin(image, new Command.NoteCertificates(shown), null, time));
         } else {
             effects.add(new Answer(decided.decision().reply()));
         }

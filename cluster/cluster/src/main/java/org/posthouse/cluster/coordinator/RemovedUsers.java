@@ -161,14 +161,16 @@ final class RemovedUsers {
     }
 
     /// What has been kept for long enough is due; what went with its virtual server is gone.
-    static void plan(Draft draft) {
+    ///
+    /// @param earliest the time that has certainly come
+    static void plan(Draft draft, long earliest) {
         for (DirectoryImage.Removed removed :
                 List.copyOf(draft.image().directory().removed().values())) {
             if (!draft.image().virtualServers().containsKey(removed.user().virtualServer())) {
                 draft.add(new Event.RemovedGone(removed.user().storedAs()));
             } else if (!removed.due()
                     && removed.until() != 0
-                    && removed.until() <= draft.now
+                    && removed.until() <= earliest
                     && !LegalHolds.has(draft.image(), removed.user().storedAs())) {
                 draft.add(new Event.RemovedPut(removed.going()));
             }

@@ -96,6 +96,29 @@ class RemovedUsersTest {
         refused(new Command.RestoreUser(BOB, ""), "no removed user " + BOB);
     }
 
+    private void step(CoordinatorMachine.Input input, TimeOfDay time) {
+        if (new CoordinatorMachine(Optional.empty()).step(input, time).getFirst()
+                instanceof CoordinatorMachine.Propose propose) {
+            image = image.apply(propose.decided().change()).image();
+        }
+    }
+
+    private boolean dueAt(TimeOfDay time) {
+        var facts = new Facts(new TreeMap<>(), 0, true, new TreeMap<>());
+        step(new CoordinatorMachine.Tick(image, facts, new TreeMap<>()), time);
+        return removed().orElseThrow().due();
+    }
+
+    @Test
+    void isKeptForTwoWeeksWhicheverClockIsRight() {
+        long month = TimeUnit.DAYS.toMillis(30);
+        long end = month + TimeUnit.DAYS.toMillis(14);
+        step(new CoordinatorMachine.Submitted(image, new Command.RemoveUser(BOB)), new TimeOfDay(now, now, month));
+        assertThat(dueAt(new TimeOfDay(end - 1, end - 1, end - 1))).isFalse();
+        assertThat(dueAt(new TimeOfDay(end - 1, end + month, end + month))).isFalse();
+        assertThat(dueAt(new TimeOfDay(end, end, end))).isTrue();
+    }
+
     @Test
     void isKeptUntilItsLegalHoldEnds() {
         String stored = bob().storedAs();

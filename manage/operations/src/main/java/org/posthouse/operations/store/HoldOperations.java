@@ -29,6 +29,7 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.cluster.ClockOperations;
 import org.posthouse.services.text.TextTable;
 
 @Topic(
@@ -113,7 +114,9 @@ public final class HoldOperations {
             List<User> found = find(image, users);
             long end = now
                     ? LegalHold.ENDING
-                    : Instant.now().plus(Duration.ofDays(RELEASE_DAYS)).getEpochSecond();
+                    : ClockOperations.latest(call)
+                            .plus(Duration.ofDays(RELEASE_DAYS))
+                            .getEpochSecond();
             change(client, found, found.stream().map(user -> LegalHold.release(image, user, end)));
             return new Done("The hold of " + names(found)
                     + (now

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import org.posthouse.directory.OAuthCredentials;
 import org.posthouse.services.Secrets;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.transport.WayOut;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,7 +141,7 @@ public final class OutgoingWay implements Supplier<WayOut> {
             OAuthCredentials credentials = OAuthCredentials.parse(secrets.password(connector));
             oauthClients.keySet().retainAll(image.get().mailFlow().secrets().toList());
             client = oauthClients.computeIfAbsent(
-                    connector.password(), _ -> new OAuthClient(credentials, InstantSource.system()));
+                    connector.password(), _ -> new OAuthClient(credentials, TrustedClock.system()));
         }
         return new WayOut.Login(connector.user(), "", Optional.of(client));
     }

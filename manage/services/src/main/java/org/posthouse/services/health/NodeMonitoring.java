@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Gatherers;
 import org.posthouse.agent.NodeAgent;
@@ -26,6 +25,7 @@ import org.posthouse.services.NodeCertificates;
 import org.posthouse.services.Repeating;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.text.Reports;
+import org.posthouse.wire.TrustedClock;
 
 /// Wires a node to `monitoring`. The call `monitoring` has the field `do`: `activity`, `alerts`, or `test` (with
 /// `receiver`, `""` for all). Answers are JSON.
@@ -60,7 +60,7 @@ public final class NodeMonitoring implements Monitor.Node, LinkService {
         this.certificates = certificates;
         this.channels = channels;
         this.monitor = new Monitor(
-                this, setup.folder().resolve("monitoring"), Thread::startVirtualThread, InstantSource.system());
+                this, setup.folder().resolve("monitoring"), Thread::startVirtualThread, TrustedClock.system());
     }
 
     public Monitoring monitor() {
@@ -129,7 +129,10 @@ public final class NodeMonitoring implements Monitor.Node, LinkService {
     }
 
     private List<Tested> sendTest(String receiver) throws IOException {
-        Notice notice = Notice.test(agent.linearizableImage(DEADLINE).name(), name, System.currentTimeMillis());
+        Notice notice = Notice.test(
+                agent.linearizableImage(DEADLINE).name(),
+                name,
+                TrustedClock.system().millis());
         return channels().stream()
                 .filter(channel ->
                         receiver.isEmpty() || channel.receiver().name().equals(receiver))

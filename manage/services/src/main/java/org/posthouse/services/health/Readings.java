@@ -30,6 +30,7 @@ import org.posthouse.quarantine.Quarantine;
 import org.posthouse.services.scanning.Quarantines;
 import org.posthouse.smtp.BlockListHealth;
 import org.posthouse.smtp.IncomingChecks;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,7 @@ public final class Readings {
     /// A node that has just started has not heard the front ends yet.
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
-    private final long started = System.currentTimeMillis();
+    private final long started = TrustedClock.system().millis();
     private final String node;
     private final NodeAgent agent;
     private final Quarantines quarantines;
@@ -72,7 +73,7 @@ public final class Readings {
     /// Has a front end answer with its reading.
     public static void offer(String frontEnd, LinkServices services, IncomingChecks incoming) {
         BlockListHealth blockLists = new BlockListHealth(incoming);
-        long started = System.currentTimeMillis();
+        long started = TrustedClock.system().millis();
         services.registerVital(
                 Reading.KIND,
                 LinkServices::nodes,
@@ -84,7 +85,8 @@ public final class Readings {
                         0,
                         0,
                         List.of(),
-                        blockLists.faults())));
+                        blockLists.faults(),
+                        TrustedClock.system().aheadMillis())));
     }
 
     Reading own() {
@@ -97,7 +99,7 @@ public final class Readings {
                         .ifPresent(store -> servers.add(new Reading.Server(
                                 image.names().getOrDefault(group, group),
                                 queues.computeIfAbsent(group, _ -> new QueueSurvey())
-                                        .of(store, System.currentTimeMillis()),
+                                        .of(store, TrustedClock.system().millis()),
                                 quarantine(store),
                                 failingFeeds.apply(group))));
             } catch (StoreException e) {
@@ -112,7 +114,8 @@ public final class Readings {
                 sessions.getAsLong(),
                 failovers.count(),
                 servers,
-                blockLists.faults());
+                blockLists.faults(),
+                TrustedClock.system().aheadMillis());
     }
 
     private Reading.Quarantine quarantine(MailStore store) {
@@ -140,7 +143,7 @@ public final class Readings {
 
     private List<String> expectedFrontEnds() {
         Certificates admitted = agent.image().certificates();
-        long settled = System.currentTimeMillis() - SETTLING.toMillis();
+        long settled = TrustedClock.system().millis() - SETTLING.toMillis();
         return Stream.concat(
                         heardFrontEnds.stream(),
                         admitted.outsiders().values().stream()

@@ -19,6 +19,7 @@ import org.posthouse.monitoring.Trouble;
 import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.services.CertificateReport;
 import org.posthouse.services.text.Reports;
+import org.posthouse.wire.TrustedClock;
 
 /// What is wrong with a cluster, by its status, for whoever was woken by it: what, since when, what users notice of it,
 /// and what to do. What keeps mail from users comes first.
@@ -57,7 +58,9 @@ public final class Troubles {
 
     /// Lists a status' troubles in it.
     public static ObjectNode addTo(ObjectNode status) {
-        return status.set("troubles", Reports.JSON.valueToTree(of(status, System.currentTimeMillis())));
+        return status.set(
+                "troubles",
+                Reports.JSON.valueToTree(of(status, TrustedClock.system().millis())));
     }
 
     private static String text(JsonNode of, String field) {

@@ -3,8 +3,6 @@ package org.posthouse.services.people;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +31,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.Repeating;
+import org.posthouse.wire.TrustedClock;
 
 /// What a node does for users in the background: last logins, quota warnings and the upkeep of team mailboxes.
 public final class NodeUsers implements LinkService {
@@ -77,7 +76,7 @@ public final class NodeUsers implements LinkService {
     }
 
     private void loggedIn(User user) {
-        logins.record(user, Instant.now().getEpochSecond());
+        logins.record(user, TrustedClock.system().instant().getEpochSecond());
     }
 
     private void announce(String lines) {
@@ -126,8 +125,8 @@ public final class NodeUsers implements LinkService {
             if (!current.equals(epoch)) {
                 release();
                 epoch = current;
-                warnings = new QuotaWarnings(store, InstantSource.system());
-                duplicates = new SentDuplicates(store, InstantSource.system());
+                warnings = new QuotaWarnings(store, TrustedClock.system());
+                duplicates = new SentDuplicates(store, TrustedClock.system().stamps());
             }
             long now = System.nanoTime();
             if (now - saveAt >= 0) {

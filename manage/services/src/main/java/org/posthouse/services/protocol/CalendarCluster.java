@@ -1,6 +1,5 @@
 package org.posthouse.services.protocol;
 
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
@@ -13,6 +12,7 @@ import org.posthouse.scheduling.ServerCalls;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.Patience;
 import org.posthouse.webmail.calendar.OutgoingInvitations;
+import org.posthouse.wire.TrustedClock;
 
 /// The cluster as a node's scheduling sees it.
 public record CalendarCluster(ClusterStores stores, Supplier<ClusterImage> image) implements ServerCalls.Transport {
@@ -24,7 +24,7 @@ public record CalendarCluster(ClusterStores stores, Supplier<ClusterImage> image
                 () -> People.of(image.get()),
                 new CalendarCluster(stores, image),
                 new OutgoingInvitations(server -> sending.of(server).submitter().get()),
-                InstantSource.system());
+                TrustedClock.system().stamps());
         stores.register(
                 TOPIC,
                 server -> (store, in, out) ->

@@ -19,6 +19,7 @@ import org.posthouse.services.scanning.SpamLearning;
 import org.posthouse.session.Login;
 import org.posthouse.session.SessionService;
 import org.posthouse.session.TicketRule;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,7 +108,7 @@ public record MailboxLogin(
 
     @Override
     public TicketRule tickets() {
-        return tickets(image.get(), System.currentTimeMillis());
+        return tickets(image.get(), TrustedClock.system().millis());
     }
 
     public static TicketRule tickets(ClusterImage image, long now) {

@@ -1,7 +1,6 @@
 package org.posthouse.services.protocol;
 
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +22,7 @@ import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.session.Login;
 import org.posthouse.session.TicketRule;
 import org.posthouse.sharing.HomeServer;
+import org.posthouse.wire.TrustedClock;
 
 /// The resource type `news`.
 public final class NewsType extends SessionType {
@@ -77,7 +77,7 @@ public final class NewsType extends SessionType {
                         context.properties().get(PATH_NAME),
                         intake,
                         overviews,
-                        InstantSource.system())
+                        TrustedClock.system().stamps())
                 .across(new OtherServers(new HomeServer(mail.stores(), context.virtualServer()), this::pathName));
         return new Sessions(context, server, new MovedIn(mail.login(context)), NewsServer::farewell) {
             @Override

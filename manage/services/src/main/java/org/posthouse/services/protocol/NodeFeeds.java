@@ -3,7 +3,6 @@ package org.posthouse.services.protocol;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +31,7 @@ import org.posthouse.services.scanning.ArticleScan;
 import org.posthouse.services.scanning.ContentScanners;
 import org.posthouse.transport.Dialer;
 import org.posthouse.transport.WayOut;
+import org.posthouse.wire.TrustedClock;
 
 /// Gives the news of each virtual server on this node its peers, its way out and its content scanner. Tells operators
 /// how the feeds do: call `feeds` with the field `virtual-server`, answered by a list of [FeedStatus] in JSON.
@@ -79,7 +79,11 @@ public final class NodeFeeds implements LinkService {
                 context.properties().get(NewsType.PATH_NAME),
                 () -> context.get(CUT_OFF),
                 () -> context.get(USER_CANCELS));
-        return new Intake(context.store(), settings, new Site(context, addresses), InstantSource.system());
+        return new Intake(
+                context.store(),
+                settings,
+                new Site(context, addresses),
+                TrustedClock.system().stamps());
     }
 
     /// Its resource begins to serve, or does not any more.

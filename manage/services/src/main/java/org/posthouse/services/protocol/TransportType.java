@@ -1,7 +1,6 @@
 package org.posthouse.services.protocol;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import org.posthouse.transport.Egress;
 import org.posthouse.transport.Transport;
 import org.posthouse.transport.WayOut;
 import org.posthouse.transport.Ways;
+import org.posthouse.wire.TrustedClock;
 
 /// The type `transport`: takes messages that a virtual server took in for others to them, on other virtual
 /// servers and outside.
@@ -124,7 +124,7 @@ public final class TransportType implements ResourceType<ServiceContext> {
                         keys::of,
                         replies,
                         settings,
-                        InstantSource.system()));
+                        TrustedClock.system().stamps()));
         opened.put(context.virtualServer(), running);
         return running;
     }

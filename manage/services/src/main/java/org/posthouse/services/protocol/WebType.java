@@ -1,7 +1,6 @@
 package org.posthouse.services.protocol;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +39,7 @@ import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.webmail.JmapService;
 import org.posthouse.webmail.JmapService.Served;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -127,7 +127,8 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
 
     /// The first engine of a process is slow to build, and a new owner is announced only when it has one.
     private void loadEngine() {
-        Writing writing = new Writing(new Sending(List::of, Optional::empty), InstantSource.system());
+        Writing writing = new Writing(
+                new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
         try (Jmap jmap = new Jmap(quotas, Optional::empty, writing)) {
             jmap.add(JmapContacts.of(writing.blobs(), image));
         }
@@ -178,8 +179,9 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
         @Override
         public synchronized void online() {
             String name = context.virtualServer();
-            Writing writing = new Writing(
-                    sending.of(name), InstantSource.system(), () -> image.get().featureLevel());
+            Writing writing =
+                    new Writing(sending.of(name), TrustedClock.system().stamps(), () -> image.get()
+                            .featureLevel());
             writing.blobs().sizes(WebType.this::sizes);
             served = new Served(
                     mail.login(context),
@@ -202,7 +204,7 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                     () -> sendDue(writing.scheduled(), jmap), millis, millis, TimeUnit.MILLISECONDS);
             sweeps = MailServices.REVIEWS.scheduleWithFixedDelay(
                     this::sweepOutboxes, 0, SWEEP_EVERY.toMillis(), TimeUnit.MILLISECONDS);
-            pusher = Pusher.start(served.jmap(), context.store(), pushGateway, InstantSource.system());
+            pusher = Pusher.start(served.jmap(), context.store(), pushGateway, TrustedClock.system());
             online.put(name, served);
         }
 

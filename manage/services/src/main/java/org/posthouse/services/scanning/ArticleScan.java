@@ -1,7 +1,6 @@
 package org.posthouse.services.scanning;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.posthouse.scan.Body;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Verdict;
+import org.posthouse.wire.TrustedClock;
 
 /// Scans a news article by the virtual server's settings. An article has no Junk folder, its body must not be changed,
 /// and a release from quarantine could not post it: so it is marked or refused.
@@ -46,7 +46,7 @@ public record ArticleScan(ServerScanner scanner, MailStore store) {
         scanner.quarantine()
                 .record(new Incident(
                         UUID.randomUUID().toString(),
-                        Instant.now().getEpochSecond(),
+                        TrustedClock.system().latest().getEpochSecond(),
                         sender.peer() ? Incident.Source.INCOMING : Incident.Source.INTERNAL,
                         sender.user(),
                         account,

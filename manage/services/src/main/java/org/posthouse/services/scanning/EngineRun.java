@@ -21,6 +21,7 @@ import org.posthouse.scan.Origin;
 import org.posthouse.scan.ScanReport;
 import org.posthouse.scan.Signatures;
 import org.posthouse.scan.WatchedEngine;
+import org.posthouse.wire.TrustedClock;
 
 /// One engine with one set of properties on this node, from its first trial until it is stopped.
 final class EngineRun implements AutoCloseable {
@@ -100,7 +101,7 @@ final class EngineRun implements AutoCloseable {
         WatchedEngine.Status status = engine().status();
         long built = status.signatures().builtMillis();
         int hours = settings.get(MailSettings.SCAN_SIGNATURE_AGE_MAX);
-        boolean old = built > 0 && hours > 0 && System.currentTimeMillis() - built > TimeUnit.HOURS.toMillis(hours);
+        boolean old = built > 0 && hours > 0 && TrustedClock.system().millis() - built > TimeUnit.HOURS.toMillis(hours);
         EngineHealth.State state =
                 switch (status.state()) {
                     case UP -> old ? EngineHealth.State.OUTDATED : EngineHealth.State.IN_SERVICE;

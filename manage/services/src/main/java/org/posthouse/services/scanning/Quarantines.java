@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +34,7 @@ import org.posthouse.quarantine.Tracer;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.Repeating;
 import org.posthouse.transport.DigestReplies;
+import org.posthouse.wire.TrustedClock;
 
 /// The quarantines of the virtual servers on one node. Those that it owns answer requests and have their chores run,
 /// with or without engines, and also while SMTP is offline.
@@ -62,7 +61,7 @@ public final class Quarantines implements DigestReplies {
                         store,
                         () -> QuarantineSite.settings(cluster.image().settings()),
                         Quarantines::trace,
-                        InstantSource.system()));
+                        TrustedClock.system()));
     }
 
     private static void trace(Incident message, Tracer.Step step, List<String> recipients, String text) {
@@ -160,7 +159,10 @@ public final class Quarantines implements DigestReplies {
             Reminders reminders =
                     new Reminders(store, () -> QuarantineSite.users(cluster.image(), name), control::tellModerator);
             List<Chore> chores = new ArrayList<>(control.chores());
-            chores.add(new Chore("moderators", Duration.ofMinutes(1), () -> reminders.send(Instant.now())));
+            chores.add(new Chore(
+                    "moderators",
+                    Duration.ofMinutes(1),
+                    () -> reminders.send(TrustedClock.system().instant())));
             String runner = "quarantine-" + name;
             return new Served(
                     control, chores, new JobRunner(runner, Thread.ofVirtual().name(runner)::start));

@@ -2,7 +2,6 @@ package org.posthouse.services.scanning;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +21,7 @@ import org.posthouse.quarantine.learning.Teacher;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.RspamdController;
 import org.posthouse.services.Repeating;
+import org.posthouse.wire.TrustedClock;
 
 /// Runs a [Teacher] for each Rspamd that this node would scan with as an owner, and expires lessons.
 public final class SpamLearning {
@@ -95,7 +95,7 @@ public final class SpamLearning {
     private Duration expire(MailStore store) {
         int days = agent.image().settings().get(MailSettings.SCAN_LESSON_DAYS);
         try {
-            new Lessons(store).expire(Instant.now().minus(Duration.ofDays(days)));
+            new Lessons(store).expire(TrustedClock.system().earliest().minus(Duration.ofDays(days)));
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.NOT_OPEN && e.kind() != StoreException.Kind.UNKNOWN) {
                 throw e;

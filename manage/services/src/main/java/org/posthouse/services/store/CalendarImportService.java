@@ -3,7 +3,6 @@ package org.posthouse.services.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.posthouse.agent.NodeAgent;
@@ -17,6 +16,7 @@ import org.posthouse.link.Opening;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordCodec;
+import org.posthouse.wire.TrustedClock;
 
 /// Runs a [BatchImport] at the owner, for events and contacts that an operator has read from files or another server.
 public record CalendarImportService(NodeAgent agent) implements LinkService {
@@ -43,7 +43,8 @@ public record CalendarImportService(NodeAgent agent) implements LinkService {
                 .orElseThrow(() -> new IOException("the mailbox of " + request.user + " is not online"));
         try {
             return RESULT.encoder()
-                    .apply(BatchImport.run(store, user, request.batch, InstantSource.system()))
+                    .apply(BatchImport.run(
+                            store, user, request.batch, TrustedClock.system().stamps()))
                     .getBytes(UTF_8);
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,6 +27,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.Repeating;
 import org.posthouse.services.protocol.MailServices;
+import org.posthouse.wire.TrustedClock;
 
 /// Runs the [ComplianceJobs] of the virtual servers that this node owns, and answers each [ComplianceRequest]:
 /// a call with JSON both ways, for nodes and full operators.
@@ -146,8 +147,8 @@ public final class ComplianceService implements LinkService {
         }
 
         @Override
-        public long seconds() {
-            return Instant.now().getEpochSecond();
+        public InstantSource clock() {
+            return TrustedClock.system().stamps();
         }
     }
 }

@@ -3,7 +3,6 @@ package org.posthouse.services.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.agent.NodeAgent;
@@ -23,6 +22,7 @@ import org.posthouse.services.Keyring;
 import org.posthouse.services.Repeating;
 import org.posthouse.services.Secrets;
 import org.posthouse.services.flow.DkimKeys;
+import org.posthouse.wire.TrustedClock;
 
 /// A node, as backup and restore use it.
 public record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKeys dkim) implements BackupHost {
@@ -30,7 +30,7 @@ public record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKey
 
     /// @param folder the node's
     public void start(LinkServices services, Path folder) throws IOException {
-        BackupService service = new BackupService(this, folder.resolve("backup-work"), InstantSource.system());
+        BackupService service = new BackupService(this, folder.resolve("backup-work"), TrustedClock.system());
         service.register(services);
         Repeating.start("backup-schedule", () -> {
             if (!agent.closed()) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,6 +35,7 @@ import org.posthouse.services.Secrets;
 import org.posthouse.services.protocol.MailServices;
 import org.posthouse.services.protocol.Pop3Type;
 import org.posthouse.session.SessionServer;
+import org.posthouse.wire.TrustedClock;
 
 /// A node's imports from old servers. The call `imports` takes users by their names in the store, and gives their
 /// [ImportReport]s in that order, null for one that is not known. With the field `await`, an image's version, it first
@@ -55,7 +55,7 @@ public final class NodeImports implements ImportNode, LinkService {
     private final RemoteLogins logins;
     private volatile Supplier<Stream<SessionServer.Listed>> sessions = Stream::empty;
 
-    private final ImportJobs jobs = new ImportJobs(this, InstantSource.system(), new JobRunner("import"));
+    private final ImportJobs jobs = new ImportJobs(this, TrustedClock.system().stamps(), new JobRunner("import"));
 
     public NodeImports(CompletableFuture<NodeAgent> agent, Secrets secrets, PasswordVerifier hashes) {
         this.agent = agent;

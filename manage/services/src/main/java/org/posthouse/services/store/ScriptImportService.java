@@ -15,6 +15,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.migration.OldScripts;
 import org.posthouse.migration.ScriptImport;
+import org.posthouse.wire.TrustedClock;
 
 /// Runs a [ScriptImport] at the owner, for scripts that an operator has read from files.
 public record ScriptImportService(NodeAgent agent) implements LinkService {
@@ -41,7 +42,12 @@ public record ScriptImportService(NodeAgent agent) implements LinkService {
                 .orElseThrow(() -> new IOException("the mailbox of " + request.user + " is not online; try again"));
         try {
             var report = ScriptImport.run(
-                    image, store, request.user, request.scripts, request.dryRun, System.currentTimeMillis());
+                    image,
+                    store,
+                    request.user,
+                    request.scripts,
+                    request.dryRun,
+                    TrustedClock.system().latest().toEpochMilli());
             return REPORT.encoder().apply(report).getBytes(UTF_8);
         } catch (StoreException e) {
             throw new IOException(e.getMessage() + "; it is safe to run the command again", e);

@@ -18,6 +18,7 @@ import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.TrustedClock;
 
 /// Reads and changes a user's Sieve scripts at the owner of their mail: call `sieve-scripts`, JSON both ways. Every
 /// request can be repeated.
@@ -94,7 +95,7 @@ public record ScriptService(NodeAgent agent) implements LinkService {
     }
 
     private static Reply apply(Request request, SieveScripts all) {
-        long now = System.currentTimeMillis();
+        long now = TrustedClock.system().latest().toEpochMilli();
         byte[] given = Base64.getDecoder().decode(request.source);
         String source = "";
         switch (request.verb) {

@@ -12,6 +12,8 @@ import org.posthouse.mailstore.index.Meta;
 
 /// Applies one entry: the gate first, then what it says.
 public final class ApplyEntry {
+    private static final long SET_BACK_MILLIS_MIN = 3_600_000;
+
     private ApplyEntry() {}
 
     /// @return the answer for whoever proposed the entry
@@ -44,6 +46,15 @@ public final class ApplyEntry {
                 yield ApplyResult.number(0);
             }
         };
+    }
+
+    /// The store's time from an entry on. It does not go back with small differences between owners' clocks. But after
+    /// a clock that was far ahead it does, or all mail would be dated in the future until that time has come.
+    public static long timeAfter(Meta meta, Entry entry) {
+        boolean setBack = meta.level >= Meta.LEVEL_OF_CORRECTED_TIME
+                && !(entry instanceof Entry.Recovered) // its time is from a command line, whose clock nothing checks
+                && meta.timeMillis - entry.timeMillis() > SET_BACK_MILLIS_MIN;
+        return setBack ? entry.timeMillis() : Math.max(meta.timeMillis, entry.timeMillis());
     }
 
     private static void raise(Work work, int level, int origin) {

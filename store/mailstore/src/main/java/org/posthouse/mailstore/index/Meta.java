@@ -51,6 +51,9 @@ public final class Meta {
     /// From this level on, a new user is subscribed to the mailboxes that are made with INBOX.
     public static final int LEVEL_OF_SUBSCRIPTIONS = 11;
 
+    /// From this level on, [#timeMillis] goes back once a clock that was far ahead is corrected.
+    public static final int LEVEL_OF_CORRECTED_TIME = 12;
+
     /// From this level on, the store can skip the ids that a lost history may have given ([#uidsSkipped]).
     public static final int LEVEL_OF_SKIPS = 12;
 
@@ -77,7 +80,7 @@ public final class Meta {
     public long openVersion;
     public long closedVersion;
     public boolean open;
-    /// The highest leader's time seen.
+    /// The highest leader's time seen, unless that was far ahead.
     public long timeMillis;
     /// Time that owners have counted by their monotonic clocks.
     public long elapsedMillis;

@@ -14,6 +14,7 @@ final class Accidents {
         // Certificates and the CA
 
         // Clocks
+        all.add(new WrongClock());
 
         // Disks, files and front ends
         all.add(new ClonedFrontEnd());

@@ -1,0 +1,65 @@
+package org.posthouse.operations.cluster;
+
+import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
+import static org.posthouse.operations.Op.Trait.CHANGE;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.posthouse.link.ClockKeeper;
+import org.posthouse.link.Link;
+import org.posthouse.link.UnknownKindException;
+import org.posthouse.operations.Done;
+import org.posthouse.operations.Failures;
+import org.posthouse.operations.Invocation;
+import org.posthouse.operations.Op;
+import org.posthouse.operations.OperationRequest;
+import org.posthouse.operations.Topic;
+import org.posthouse.services.text.Reports;
+import org.posthouse.wire.ClockReport;
+import org.posthouse.wire.TrustedClock;
+
+@Topic(name = "clock", help = "Confirm a jump of the machines' clocks.")
+public final class ClockOperations {
+
+    @Op(
+            name = "clock accept",
+            needs = MANAGE_CLUSTER,
+            is = CHANGE,
+            help = "Confirm that the nodes' clocks are right, as after a long shutdown. Whatever is due by them then"
+                    + " expires or is sent.")
+    record Accept() implements OperationRequest<Done> {
+        @Override
+        public Done run(Invocation call) throws IOException {
+            List<String> contradicted = new ArrayList<>();
+            long time = 0;
+            for (Answer answer : call.control().callAll(node -> new Answer(node, ClockKeeper.accept(node)))) {
+                if (answer.report().witness()) {
+                    time = answer.report().trusted();
+                } else {
+                    contradicted.add(answer.node().peer().replaceFirst("^node:", ""));
+                }
+            }
+            if (!contradicted.isEmpty()) {
+                throw Failures.refused("the other nodes contradict the clock of " + String.join(", ", contradicted)
+                        + "; set the clocks so that they agree");
+            }
+            return new Done("the cluster goes by its machines' clocks: it is " + Reports.utc(time));
+        }
+    }
+
+    private record Answer(Link node, ClockReport report) {}
+
+    /// The time from which a term counts. It is not before a node's, since this machine's clock may be behind.
+    public static Instant latest(Invocation call) throws IOException {
+        long own = TrustedClock.system().latest().toEpochMilli();
+        return Instant.ofEpochMilli(call.control().call(node -> {
+            try {
+                return Math.max(own, ClockKeeper.ask(node).trusted());
+            } catch (UnknownKindException _) {
+                return own; // a node of an earlier release
+            }
+        }));
+    }
+}
