@@ -52,9 +52,14 @@ public final class VersionedKind<T> {
         return rows.inTable(store, userTable).get(key).map(VersionedRecords.Row::value);
     }
 
-    /// Reads a user's records whose keys have a prefix that is not empty, in key order, from any process.
+    /// Reads a user's records whose keys have a prefix that is not empty, in key order, from any process. Those
+    /// that were removed are left out, though their rows stay for the change log.
     public void forEach(UserMail mail, String keyPrefix, BiConsumer<String, T> each) throws IOException {
-        rows.forEach(mail, keyPrefix, (key, row) -> each.accept(key, row.value()));
+        rows.forEach(mail, keyPrefix, (key, row) -> {
+            if (!row.removed()) {
+                each.accept(key, row.value());
+            }
+        });
     }
 
     public String storedKey(String key) {

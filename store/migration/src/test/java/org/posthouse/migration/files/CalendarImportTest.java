@@ -28,6 +28,7 @@ import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.files.SourceCollection;
+import org.posthouse.calendars.format.CalendarItems;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
@@ -216,6 +217,47 @@ class CalendarImportTest {
         Path records = Files.createDirectory(tree.resolve("earlier")).resolve(CollectionFiles.RECORDS);
         new ObjectMapper().writeValue(records.toFile(), mail.permanentRecords(_ -> true));
         assertComesBack(records.getParent());
+    }
+
+    @ParameterizedTest
+    @EnumSource(FileExport.Format.class)
+    void anExportLeavesOutWhatWasDeleted(FileExport.Format format) throws IOException {
+        CollectionId book = new CollectionId(CollectionId.Type.ADDRESS_BOOK, "book");
+        CollectionId first = CollectionId.Type.CALENDAR.first();
+        CollectionId again = new CollectionId(CollectionId.Type.CALENDAR, "again");
+        CollectionId gone = new CollectionId(CollectionId.Type.CALENDAR, "gone");
+        for (CollectionId id : List.of(book, again, gone)) {
+            configure(id);
+            for (String uid : List.of(id.name() + "1", id.name() + "2")) {
+                String text = id.equals(book)
+                        ? DavTexts.contact("4.0", uid, "FN:Kim")
+                        : DavTexts.event(uid, "DTSTART:20270104T090000Z");
+                var facts = id.equals(book) ? ContactCards.check(text) : CalendarItems.check(text);
+                here.change(change -> change.put(id, uid, StoredItem.of(text, facts, Instant.now())));
+            }
+        }
+        here.change(change -> change.remove(book, "book1"));
+        here.change(change -> change.delete(gone));
+        here.change(change -> change.delete(again));
+        configure(again);
+        String event = DavTexts.event("deleted", "DTSTART:20270104T090000Z");
+        here.change(change ->
+                change.put(first, "deleted", StoredItem.of(event, CalendarItems.check(event), Instant.now())));
+        here.change(change -> change.remove(first, "deleted"));
+
+        Path export = tree.resolve("export");
+        var _ = FileExport.run(UserMail.local(store, here.user()), "", export, format, _ -> {});
+        LocalCollections before = here;
+        here = user();
+        assertThat(counts(export))
+                .contains("address book book: 1 new", "calendar again: 0 new")
+                .noneMatch(count -> count.contains("gone"));
+        assertThat(here.items()).isEqualTo(before.items());
+    }
+
+    private void configure(CollectionId id) {
+        here.change(change -> change.configure(
+                id, SourceCollection.titled(id.type(), id.name()).settings()));
     }
 
     private void assertComesBack(Path export) throws IOException {
