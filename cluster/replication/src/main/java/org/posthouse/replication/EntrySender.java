@@ -16,7 +16,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
@@ -53,6 +52,7 @@ final class EntrySender extends GrpcLogAppender {
     private static final long BACKLOG_REQUEST_BYTES = 256 << 10;
 
     private final Senders senders;
+    private final LeaseRenewal renewal;
     private final IdleFollower idle;
     private final Wakeup wakeup = new Wakeup();
     private final RefusalBackoff backoff = new RefusalBackoff();
@@ -70,15 +70,16 @@ final class EntrySender extends GrpcLogAppender {
     private Timestamp heirMoved = Timestamp.currentTime();
     private Timestamp stagingLooked = Timestamp.currentTime();
 
-    EntrySender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        super(server, state, follower);
+    EntrySender(RaftServer.Division server, LeaseRenewal renewal, FollowerInfo follower) {
+        super(server, renewal, follower);
+        this.renewal = renewal;
         RaftProperties properties = server.getRaftServer().getProperties();
         entriesMax = RaftServerConfigKeys.Log.Appender.bufferElementLimit(properties);
         bytesMax = RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize();
         readMax = RaftServerConfigKeys.Rpc.requestTimeout(properties);
         lateMillis = server.properties().minRpcTimeoutMs() / 3;
         senders = share().senders();
-        idle = new IdleFollower(this);
+        idle = new IdleFollower(this, sent -> senders.lease().accepted(getFollowerId(), sent));
     }
 
     private SharedRpc.Share share() {
@@ -133,6 +134,7 @@ final class EntrySender extends GrpcLogAppender {
                 ? super.newAppendEntriesRequest(callId, heartbeat)
                 : entriesBefore(end(), callId);
         if (request != null) {
+            renewal.sending(callId);
             commitSent = committed;
             if (request.getEntriesCount() > 0) {
                 backoff.sending(request.getEntries(0).getIndex(), System.nanoTime());

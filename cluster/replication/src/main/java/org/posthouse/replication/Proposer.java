@@ -221,6 +221,7 @@ final class Proposer {
     /// Leadership has ended, and Ratis has refused what was under way. It forgets an entry that it applies at that very
     /// moment, and every later batch would wait for that one for ever.
     void leadershipEnded() {
+        senders.lease().leadershipEnded();
         unanswered.forEach((proposal, reply) -> {
             if (proposal.appended) {
                 reply.completeExceptionally(new IOException(group + ": this process is no longer the leader"));
@@ -269,6 +270,7 @@ final class Proposer {
         CompletableFuture<Void> confirmed = new CompletableFuture<>();
         // On a follower Ratis would ask the leader and report success, so leadership is looked at before and after:
         // the same term at both ends means that it was this process that answered.
+        long asked = System.nanoTime();
         long term = info.getCurrentTerm();
         if (!info.isLeader()) {
             confirmed.completeExceptionally(notLeader(null));
@@ -290,8 +292,10 @@ final class Proposer {
                 Throwable cause = e != null ? e : done.getException();
                 confirmed.completeExceptionally(new ReplicationException(
                         Kind.UNKNOWN, group + ": leadership could not be confirmed: " + cause.getMessage(), cause));
-            } else {
+            } else if (senders.lease().covers(division, asked, limits.lease())) {
                 confirmed.complete(null);
+            } else {
+                confirmByHeartbeats(asked, term, confirmed);
             }
         };
         // Without a lease the answer comes while Ratis walks through all questions, which breaks off if whoever waits
@@ -300,6 +304,25 @@ final class Proposer {
                 ? reply.whenComplete(answer)
                 : reply.whenCompleteAsync(answer, Thread::startVirtualThread);
         return confirmed;
+    }
+
+    /// Ratis has answered from an old confirmation, so the followers are asked again ([ReadLease]).
+    private void confirmByHeartbeats(long asked, long term, CompletableFuture<Void> confirmed) {
+        BiConsumer<Void, Throwable> answer = (_, e) -> {
+            if (!info.isLeader() || info.getCurrentTerm() != term) {
+                confirmed.completeExceptionally(notLeader(e));
+            } else if (e != null) {
+                confirmed.completeExceptionally(new ReplicationException(
+                        Kind.UNKNOWN, group + ": leadership could not be confirmed: no majority answered", e));
+            } else {
+                confirmed.complete(null);
+            }
+        };
+        var _ = senders.lease()
+                .whenCovered(division, asked, limits.lease())
+                .orTimeout(LeaseRenewal.ANSWER_MAX.toMillis(), TimeUnit.MILLISECONDS)
+                .whenCompleteAsync(answer, Thread::startVirtualThread);
+        senders.heartbeat();
     }
 
     private ReplicationException notLeader(Throwable cause) {

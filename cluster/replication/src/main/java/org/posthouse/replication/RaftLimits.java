@@ -61,6 +61,11 @@ public record RaftLimits(
     /// @param haltAfter one that has not stepped down after this long ends the process
     public record Gray(Duration after, Duration inSnapshotAfter, Duration haltAfter) {}
 
+    /// How long a leader may confirm reads after it sent the last request that a majority accepted.
+    public Duration lease() {
+        return Duration.ofNanos(electionMin.toNanos() / 10 * 9);
+    }
+
     /// How long a leader says nothing until its successor asks the others whether to follow it: three heartbeats.
     public Duration silence() {
         return electionMin.multipliedBy(3).dividedBy(2);

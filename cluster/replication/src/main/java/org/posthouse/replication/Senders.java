@@ -14,11 +14,21 @@ final class Senders {
     private record Heir(RaftConfiguration of, RaftPeerId id, boolean makesAMajority) {}
 
     private final Map<RaftPeerId, EntrySender> byFollower = new ConcurrentHashMap<>();
+    private final ReadLease lease = new ReadLease();
     private volatile Heir heir = new Heir(null, null, false);
     private volatile boolean batching;
 
     void add(EntrySender sender) {
         byFollower.put(sender.getFollowerId(), sender);
+    }
+
+    ReadLease lease() {
+        return lease;
+    }
+
+    /// Sends each follower a heartbeat at once.
+    void heartbeat() {
+        byFollower.values().forEach(EntrySender::triggerHeartbeat);
     }
 
     /// The last entry that a follower is known to have.

@@ -266,8 +266,9 @@ public final class SharedRpc implements ServerFactory {
 
     @Override
     public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        EntrySender sender = new EntrySender(server, state, follower);
-        ((Share) server.getRaftServer().getServerRpc()).senders().add(sender);
+        Senders senders = ((Share) server.getRaftServer().getServerRpc()).senders();
+        EntrySender sender = new EntrySender(server, new LeaseRenewal(state, senders.lease()), follower);
+        senders.add(sender);
         return sender;
     }
 

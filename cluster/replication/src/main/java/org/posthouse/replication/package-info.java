@@ -31,6 +31,8 @@
 /// ## Promises
 /// - An entry that [ReplicatedLog#propose] answered is on stable storage of a majority, and is applied exactly once to
 ///   each replica, whatever crashes. A refusal other than `UNKNOWN` means that the entry is in no log.
+/// - [ReplicatedLog#confirmLeadership] succeeds only if a majority accepted a request that was sent less than one lease
+///   before the call, by this process' monotonic clock ([ReadLease]).
 /// - A snapshot folder with a final name is whole. The log loses nothing that is not in one, nor what a member that is
 ///   being sent one will need next.
 /// - Damage in one group, or a throw in one replica, never stops another group.
@@ -124,6 +126,9 @@
 /// - A snapshot that was installed, but not yet loaded when a leader with a longer log takes over, is never loaded (an
 ///   assertion fails at every request); [SnapshotKeeper] starts the server anew.
 /// - Leadership is refused to others, and entries are refused, while a transfer is under way; [Proposer] tries again.
+/// - A read without a lease reuses any earlier confirmation of the same commit index, however old, and a refusal renews
+///   the lease too. A leader that is adding a member does not step down for lack of a majority until that change
+///   fails. [ReadLease] bounds the reads all the same.
 /// - A request's `leaderCommit` reaches only as far as its entries; the real one is among its commit infos.
 /// - Rejected entries, and the notice to install a snapshot, are resent without a pause; [EntrySender] slows both.
 /// - It counts the whole log that it finds as on disk, forced or not; [LogInspector] brings it there first.

@@ -18,6 +18,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
@@ -82,8 +83,20 @@ class ProposerTest {
     void whoeverWaitsForAConfirmationIsNotWokenWhereRatisGivesIt() throws Exception {
         CompletableFuture<RaftClientReply> reply = new CompletableFuture<>();
         Object info = fake(Map.of("isLeader", true, "getCurrentTerm", 3L), DivisionInfo.class);
+        var self = List.of(RaftPeer.newBuilder().setId(MEMBER.getPeerId()).build());
+        Object alone = fake(Map.of("getCurrentPeers", self, "getPreviousPeers", List.of()), RaftConfiguration.class);
         Object division = fake(
-                Map.of("getMemberId", MEMBER, "getInfo", info, "submitClientRequestAsync", reply),
+                Map.of(
+                        "getMemberId",
+                        MEMBER,
+                        "getId",
+                        MEMBER.getPeerId(),
+                        "getInfo",
+                        info,
+                        "getRaftConf",
+                        alone,
+                        "submitClientRequestAsync",
+                        reply),
                 RaftServer.Division.class,
                 RaftClientAsynchronousProtocol.class);
         try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {

@@ -2,7 +2,9 @@ package org.posthouse.replication.idle;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
@@ -19,12 +21,15 @@ public final class IdleFollower implements IdleSender {
 
     private final LogAppender sender;
     private final FollowerInfo follower;
+    private final LongConsumer accepted;
     private final long silentMillis;
     private final AtomicBoolean batched = new AtomicBoolean();
     private volatile String address;
     private volatile Heartbeat heartbeat; // null while there is more to send
 
-    public IdleFollower(LogAppender sender) {
+    /// @param accepted is told when a heartbeat that the follower accepted was sent, by [System#nanoTime]
+    public IdleFollower(LogAppender sender, LongConsumer accepted) {
+        this.accepted = accepted;
         this.sender = sender;
         this.follower = sender.getFollower();
         this.silentMillis = sender.getServer().properties().maxRpcTimeoutMs();
@@ -79,6 +84,7 @@ public final class IdleFollower implements IdleSender {
 
     @Override
     public void heartbeatAccepted(Timestamp sent) {
+        accepted.accept(System.nanoTime() - sent.elapsedTime().toLong(TimeUnit.NANOSECONDS));
         follower.updateLastRespondedAppendEntriesSendTime(
                 Timestamp.latest(sent, follower.getLastRespondedAppendEntriesSendTime()));
         follower.updateLastRpcResponseTime();
