@@ -57,16 +57,15 @@ import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.HttpConnection;
 import org.posthouse.wire.ServerTrust;
+import org.tukaani.xz.XZInputStream;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /// Folders of sample clusters that earlier releases wrote open with the whole program, their backups restore, and
-/// their commands, options, routes and JSON fields are still there. Certificates that have expired are renewed at the
+/// their routes and JSON fields are still there. Certificates that have expired are renewed at the
 /// start, as those of 79f4dc9 are already. The nodes' ports are part of what is stored.
 @Timeout(600)
 class ReleasedTest {
-    private static final Path RELEASED =
+    static final Path RELEASED =
             Path.of(System.getProperty("posthouse.root"), "manage/cli/src/test/resources/released");
     private static final String FIRST = "05828d2";
     private static final String SECOND = "7082c4de";
@@ -187,9 +186,35 @@ class ReleasedTest {
                 .isLessThan(before.values().stream().reduce(0L, Long::sum) * 11 / 10);
     }
 
-    @Test
-    void aBackupOfTheSecondReleaseRestoresIntoANewCluster() throws Exception {
-        int port = unpack(SECOND).sample().basePort();
+    /// Samples of `write --all`, with their feature levels.
+    @ParameterizedTest
+    @CsvSource({"48b1261b, 22"})
+    void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
+        ClusterFolder folder = unpack(commit);
+        FormatHold.write(folder.process("n1"), level);
+        ClusterControl control = start(folder);
+        assertMail(commit);
+        assertJmap(commit);
+        Typed.on(POSTHOUSE, folder.dir(), "upgrade --finish").done();
+        assertThat(control.image().featureLevel()).isEqualTo(ClusterImage.FEATURE_LEVEL);
+        assertMail(commit);
+        assertJmap(commit);
+        assertShown(folder, ReleasedCalendars.shown());
+        ReleasedCalendars.assertShared(https, Files.readString(top.resolve("link")));
+        for (String command :
+                List.of("backup setup --to " + backupAndKey(), "backup run", "backup drill --full", "backup check")) {
+            Typed.on(POSTHOUSE, folder.dir(), command).done();
+        }
+        assertApi(folder);
+        String restore = "restore mailbox user1 --in-place --from " + backupAndKey();
+        ReleasedCalendars.assertKeptAndRestored(
+                https, top, () -> Typed.on(POSTHOUSE, folder.dir(), restore).done());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SECOND, "48b1261b"})
+    void aReleasedBackupRestoresIntoANewCluster(String commit) throws Exception {
+        int port = unpack(commit).sample().basePort();
         ClusterFolder folder = ClusterFolder.create(
                 top.resolve("new"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
         ClusterControl control = start(folder);
@@ -197,7 +222,7 @@ class ReleasedTest {
         Typed.on(POSTHOUSE, folder.dir(), "restore cluster --from " + backupAndKey())
                 .done();
         // A restore raises UIDVALIDITY.
-        assertMail(SECOND, "/messages");
+        assertMail(commit, "/messages");
         assertThat(Typed.on(POSTHOUSE, folder.dir(), "folder list --json").done())
                 .contains("firm.talk", "talk@example.org", "author");
         for (String what : List.of("mailbox user1", "folder user1 INBOX")) {
@@ -427,44 +452,6 @@ class ReleasedTest {
         }
     }
 
-    /// A line has a command, its least and most parameters, and its options: `=` takes a value, `!` is required.
-    @ParameterizedTest
-    @ValueSource(strings = {FIRST, SECOND})
-    void commandsAndOptionsAreStillThere(String commit) throws IOException {
-        for (String line : Files.readAllLines(RELEASED.resolve(commit + ".commands"))) {
-            String[] parts = line.split(":", -1);
-            CommandLine command = POSTHOUSE;
-            for (String word : parts[0].split(" ")) {
-                assertThat(command.getSubcommands()).as(line).containsKey(word);
-                command = command.getSubcommands().get(word);
-            }
-            CommandSpec spec = command.getCommandSpec();
-            assertThat(spec.positionalParameters().stream()
-                            .mapToLong(one -> one.arity().min())
-                            .sum())
-                    .as(line)
-                    .isLessThanOrEqualTo(Long.parseLong(parts[1]));
-            assertThat(spec.positionalParameters().stream()
-                            .mapToLong(one -> one.arity().max())
-                            .sum())
-                    .as(line)
-                    .isGreaterThanOrEqualTo(Long.parseLong(parts[2]));
-            for (String word : parts[3].split(" ")) {
-                OptionSpec option = spec.optionsMap().get(word.replaceAll("[=!]", ""));
-                assertThat(option).as(parts[0] + " " + word).isNotNull();
-                assertThat(
-                                word.contains("=")
-                                        ? option.arity().max() > 0
-                                        : option.arity().min() == 0)
-                        .as(parts[0] + " " + word)
-                        .isTrue();
-            }
-            spec.options().stream()
-                    .filter(option -> option.required() && option.group() == null)
-                    .forEach(option -> assertThat(line).containsPattern(option.longestName() + "=?!"));
-        }
-    }
-
     private static void addFields(String path, JsonNode value, Set<String> fields) {
         fields.add(path + "=" + value.getNodeType().name().toLowerCase(Locale.ROOT));
         fields.add(path);
@@ -478,8 +465,12 @@ class ReleasedTest {
     }
 
     private ClusterFolder unpack(String commit) throws IOException {
-        Subprocess.run(
-                List.of("tar", "-xof", RELEASED.resolve(commit + ".tar.xz").toString(), "-C", top.toString()));
+        // A minimal system has no xz for tar to call.
+        Path tar = top.resolve("sample.tar");
+        try (var packed = new XZInputStream(Files.newInputStream(RELEASED.resolve(commit + ".tar.xz")))) {
+            Files.copy(packed, tar);
+        }
+        Subprocess.run(List.of("tar", "-xof", tar.toString(), "-C", top.toString()));
         return ClusterFolder.find(top.resolve("data")).orElseThrow();
     }
 
