@@ -23,6 +23,8 @@ final class Accidents {
         all.add(new WrongOwner());
 
         // Exports and reads
+        all.add(new CutOffReader());
+        all.add(new DeletedEvent());
 
         // Mail flow and catching up
 
