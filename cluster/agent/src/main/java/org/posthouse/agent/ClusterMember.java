@@ -198,6 +198,12 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private MembershipMachine.Input reopen() throws IOException {
+        if (memory.rolledBack()) {
+            return new MembershipMachine.RolledBack();
+        }
+        if (memory.discarded(GROUP.value()).isPresent()) {
+            return new MembershipMachine.Missing(true);
+        }
         if (!host.has(GROUP)) {
             return new MembershipMachine.Missing(false);
         }
@@ -223,6 +229,7 @@ public final class ClusterMember implements AutoCloseable {
         LOG.info("Joining the cluster again as {}.{}", settings.node(), incarnation);
         current.failed = true;
         host.leave(GROUP, true);
+        memory.drop(GROUP.value());
         Events told = new Events();
         return took(host.join(GROUP, new MemberId(settings.node(), incarnation), replica, told), told);
     }
@@ -277,7 +284,9 @@ public final class ClusterMember implements AutoCloseable {
             notLeader();
             Thread.ofVirtual()
                     .name("cluster-return")
-                    .start(() -> drive(new MembershipMachine.Closed(), () -> current == this));
+                    .start(() -> drive(
+                            memory.rolledBack() ? new MembershipMachine.RolledBack() : new MembershipMachine.Closed(),
+                            () -> current == this));
         }
     }
 

@@ -39,9 +39,12 @@ final class CopyTransfer implements LinkService {
     private final Links links;
     private final Function<String, Optional<HostedServer>> servers;
     private final Supplier<ClusterImage> image;
+    private final Forks forks;
     private final Throttle throttle = new Throttle();
 
-    CopyTransfer(Links links, Function<String, Optional<HostedServer>> servers, Supplier<ClusterImage> image) {
+    CopyTransfer(
+            Links links, Function<String, Optional<HostedServer>> servers, Supplier<ClusterImage> image, Forks forks) {
+        this.forks = forks;
         this.links = links;
         this.servers = servers;
         this.image = image;
@@ -75,6 +78,7 @@ final class CopyTransfer implements LinkService {
         }
         HostedServer server = hosted.get();
         StorageGroup replica = server.group().orElseThrow(() -> new IOException("the replica is not open yet"));
+        forks.beforeCopy(name, replica, leader);
         List<ReplicaCopy.Peer> others = server.others().stream()
                 .filter(node ->
                         !node.equals(leader) && Witness.hosts(image.get()).contains(node))

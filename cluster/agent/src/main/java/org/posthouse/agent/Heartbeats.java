@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
@@ -46,6 +47,7 @@ public final class Heartbeats implements LinkService, AutoCloseable {
     private final HeartbeatCodec writer = new HeartbeatCodec();
     private final Map<String, HeartbeatCodec> readers = new ConcurrentHashMap<>(); // by peer
     private final NudgedLoop sending = new NudgedLoop("heartbeats", HeartbeatTable.HEARTBEAT_MILLIS, this::beat);
+    private Predicate<Link> vouched; // set before `sending` starts
     private final ReentrantLock lock = new ReentrantLock();
     private final HeartbeatExchange exchange = new HeartbeatExchange(millis()); // under lock, as all below
     private final SortedMap<String, Certificates.Certificate> certificates = new TreeMap<>();
@@ -70,7 +72,9 @@ public final class Heartbeats implements LinkService, AutoCloseable {
         this.frontEnds = frontEnds;
     }
 
-    void start() {
+    /// @param vouched whether the node behind a link has confirmed this process: a clone must not speak for a node
+    void start(Predicate<Link> vouched) {
+        this.vouched = vouched;
         sending.start();
     }
 
@@ -101,7 +105,9 @@ public final class Heartbeats implements LinkService, AutoCloseable {
                 .map(node -> links.link("node:" + node).stream().toList())
                 .orElseGet(links::standing);
         for (Link link : receivers) {
-            link.notice(head, message);
+            if (vouched.test(link)) {
+                link.notice(head, message);
+            }
         }
     }
 

@@ -90,6 +90,7 @@ final class HostedServer implements AutoCloseable {
             StoreMemory memory,
             StoreSettings settings,
             NodeMemory remembered,
+            OutvotedMail outvoted,
             Runnable changed,
             RouteAnnouncer routes,
             Leases leases,
@@ -209,6 +210,7 @@ final class HostedServer implements AutoCloseable {
     /// @param witness as for [#form]
     void join(int incarnation, boolean witness) throws IOException {
         LOG.info("{}: joining its storage group as {}.{}, to be filled", name, around.node(), incarnation);
+        keepIfOutvoted();
         end(true);
         if (witness) {
             deleteMail();
@@ -224,7 +226,8 @@ final class HostedServer implements AutoCloseable {
     void reopen() {
         int incarnation = around.remembered().held(name).orElseThrow();
         try {
-            if (divergences.isOutvoted(incarnation)) {
+            if (divergences.isOutvoted(incarnation)
+                    || around.remembered().discarded(name).isPresent()) {
                 failed = true;
                 return;
             }
@@ -258,6 +261,7 @@ final class HostedServer implements AutoCloseable {
 
     void leave() throws IOException {
         LOG.info("{}: leaving its storage group; the replica here is deleted", name);
+        keepIfOutvoted();
         end(true);
         deleteMail();
         around.remembered().drop(name);
@@ -426,6 +430,18 @@ final class HostedServer implements AutoCloseable {
     private void end(boolean deleteLog) throws IOException {
         endHosting();
         around.host().leave(groupName(), deleteLog);
+    }
+
+    /// A replica that is given up for its contents may be the only one with some acknowledged mail.
+    private void keepIfOutvoted() throws IOException {
+        Optional<NodeMemory.Discard> why = around.remembered().discarded(name);
+        boolean distrusted = why.isPresent() || divergences.pending().isPresent();
+        if (distrusted
+                && around.host().has(groupName())
+                && Files.exists(around.folder().resolve(name))) {
+            end(false);
+            around.outvoted().keepClosed(name, why.equals(Optional.of(NodeMemory.Discard.OUTVOTED)));
+        }
     }
 
     private void deleteMail() throws IOException {

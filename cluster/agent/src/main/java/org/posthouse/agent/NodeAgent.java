@@ -84,6 +84,7 @@ public final class NodeAgent implements AutoCloseable {
     private final ClusterMember cluster;
     private final HostedServers servers;
     private final ReplicaChecks checks;
+    private final Rollbacks rollbacks;
     private final TypeDeclaration declaration;
     private final LinkServer server;
     private final RatisHost host;
@@ -116,15 +117,17 @@ public final class NodeAgent implements AutoCloseable {
                 this::coordinator,
                 frontEnds::facts);
         memory = new StoreMemory();
-        CopyTransfer copies = new CopyTransfer(links, this::hosted, this::image);
+        rollbacks = new Rollbacks(settings, remembered, links, memory, this::cluster, this::servers);
+        CopyTransfer copies = new CopyTransfer(links, this::hosted, this::image, rollbacks.forks());
         SnapshotTransfer snapshots = new SnapshotTransfer(links, this::host, copies);
         BodyTransfer bodies = new BodyTransfer(links, this::group);
         host = RatisHost.start(replicationSettings(settings, snapshots));
+        host.rpc().gate(rollbacks.watch());
         routes = new RouteAnnouncer(this::knownRoutes);
         leases = new Leases(settings.node(), links, new HolderClock(), process, this::leaseGranted);
         cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
         servers = new HostedServers(surroundings(bodies), types);
-        checks = new ReplicaChecks(links, servers);
+        checks = new ReplicaChecks(links, servers, rollbacks.forks());
         declaration = new TypeDeclaration(settings.node(), types, cluster);
         DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));
         duties = new Duties(this::followImage, this::view, worker);
@@ -157,6 +160,7 @@ public final class NodeAgent implements AutoCloseable {
                     }
                 }),
                 remembered,
+                rollbacks.outvoted(),
                 this::changed,
                 routes,
                 leases,
@@ -191,6 +195,18 @@ public final class NodeAgent implements AutoCloseable {
         return servers.known(virtualServer);
     }
 
+    private ClusterMember cluster() {
+        return cluster;
+    }
+
+    private HostedServers servers() {
+        return servers;
+    }
+
+    RollbackReport rollbacks() {
+        return rollbacks.report();
+    }
+
     private RatisHost host() {
         return host;
     }
@@ -202,6 +218,7 @@ public final class NodeAgent implements AutoCloseable {
         services.register(CopyTransfer.KIND, LinkServices::nodes, copies);
         services.register(ReplicaChecks.KIND, LinkServices::nodes, checks);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
+        rollbacks.register(services);
         services.register(Leases.KIND, LinkServices::nodes, leases);
         services.register(
                 Evidence.KIND, LinkServices::nodesAndOperators, new Evidence(settings.folder(), settings.node()));
@@ -228,11 +245,12 @@ public final class NodeAgent implements AutoCloseable {
     }
 
     private void run() {
+        rollbacks.start();
         linkTo(settings.peers());
         cluster.replica().listen(this::imageChanged);
         links.listen(new Neighbours());
         disk.start();
-        heartbeats.start();
+        heartbeats.start(rollbacks.watch()::vouchedBy);
         Thread.ofPlatform().daemon().name("cluster-group").start(cluster::begin);
         for (String group : remembered.held().keySet()) {
             servers.get(group).reopen();
@@ -540,6 +558,7 @@ public final class NodeAgent implements AutoCloseable {
     public void close() {
         servers.all().forEach(each -> leaving.accept(each.name()));
         checks.close();
+        rollbacks.close();
         validation.close();
         routes.close();
         duties.close();

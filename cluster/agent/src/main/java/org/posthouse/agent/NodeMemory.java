@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,22 +17,44 @@ import org.posthouse.replication.Durable;
 final class NodeMemory {
     private final Path file;
     private final ReentrantLock lock = new ReentrantLock();
-    private State state;
+    private volatile State state; // written under lock
 
     /// @param incarnation 0 before the node took part in any cluster
     /// @param held highest incarnation under which each group was held
     /// @param witness whether what is held is held without state
+    /// @param discarded groups whose replica here must never be opened again
+    /// @param rolledBack whether the node has to begin again under a new incarnation
     record State(
             int incarnation,
             SortedMap<String, Integer> held,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness) {}
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean witness,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Discard> discarded,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rolledBack) {
+        State {
+            discarded = discarded == null ? new TreeMap<>() : discarded;
+        }
+
+        private State holding(SortedMap<String, Integer> now, boolean asWitness, String replaced) {
+            SortedMap<String, Discard> still = new TreeMap<>(discarded);
+            still.remove(replaced);
+            return new State(incarnation, now, asWitness, still, rolledBack);
+        }
+    }
+
+    /// Why a replica is discarded.
+    enum Discard {
+        /// It has forgotten what it acknowledged.
+        ROLLED_BACK,
+        /// The others have gone on without some of its entries.
+        OUTVOTED
+    }
 
     NodeMemory(Path folder) throws IOException {
         this.file = folder.resolve("node.json");
         Files.createDirectories(folder);
         this.state = Files.exists(file)
                 ? Json.read(Files.readAllBytes(file), State.class)
-                : new State(0, new TreeMap<>(), false);
+                : new State(0, new TreeMap<>(), false, null, false);
     }
 
     int incarnation() {
@@ -73,7 +97,36 @@ final class NodeMemory {
 
     /// The node begins under an incarnation: nothing is held.
     void begin(int incarnation) throws IOException {
-        save(new State(incarnation, new TreeMap<>(), false));
+        lock.lock();
+        try {
+            save(new State(incarnation, new TreeMap<>(), false, state.discarded(), false));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Notes replicas that must be replaced.
+    ///
+    /// @param whole whether the node counts as wiped
+    void discard(Collection<String> groups, Discard why, boolean whole) throws IOException {
+        lock.lock();
+        try {
+            SortedMap<String, Discard> discarded = new TreeMap<>(state.discarded());
+            groups.forEach(group -> discarded.put(group, why));
+            save(new State(state.incarnation(), state.held(), state.witness(), discarded, state.rolledBack() || whole));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Never waits for the disk.
+    Optional<Discard> discarded(String group) {
+        return Optional.ofNullable(state.discarded().get(group));
+    }
+
+    /// See [State#rolledBack]. Never waits for the disk.
+    boolean rolledBack() {
+        return state.rolledBack();
     }
 
     /// To be called before the group's folder is made.
@@ -84,7 +137,7 @@ final class NodeMemory {
         try {
             SortedMap<String, Integer> held = new TreeMap<>(state.held());
             held.put(group, incarnation);
-            save(new State(state.incarnation(), held, witness));
+            save(state.holding(held, witness, group));
         } finally {
             lock.unlock();
         }
@@ -95,8 +148,8 @@ final class NodeMemory {
         lock.lock();
         try {
             SortedMap<String, Integer> held = new TreeMap<>(state.held());
-            if (held.remove(group) != null) {
-                save(new State(state.incarnation(), held, state.witness()));
+            if (held.remove(group) != null || discarded(group).isPresent()) {
+                save(state.holding(held, state.witness(), group));
             }
         } finally {
             lock.unlock();

@@ -32,11 +32,13 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
 
     private final Links links;
     private final HostedServers servers;
+    private final Forks forks;
     private final NudgedLoop loop = new NudgedLoop("replica-checks", ROUND_MILLIS, this::round);
     private final Set<String> undecided = new HashSet<>();
     private long rounds;
 
-    ReplicaChecks(Links links, HostedServers servers) {
+    ReplicaChecks(Links links, HostedServers servers, Forks forks) {
+        this.forks = forks;
         this.links = links;
         this.servers = servers;
     }
@@ -63,9 +65,13 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
             try {
                 Optional<GroupMember> member = server.member();
                 Optional<StorageGroup> group = server.group();
+                boolean confirmed = false;
                 if (member.isPresent() && group.isPresent() && member.get().upToDate()) {
                     clearUp(server, member.get(), group.get());
-                    compare(server, member.get(), group.get());
+                    confirmed = compare(server, member.get(), group.get());
+                }
+                if (!confirmed) {
+                    forks.check(server);
                 }
                 server.divergences().refresh(undecided.contains(server.name()));
             } catch (IOException | RuntimeException e) {
@@ -86,14 +92,16 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
         }
     }
 
-    private void compare(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
+    /// @return whether a majority has the same digest
+    private boolean compare(HostedServer server, GroupMember member, StorageGroup group) throws IOException {
         List<MemberId> voters = server.voters();
         List<Digest> own = group.digests();
         List<List<Digest>> others = voters.stream()
                 .filter(voter -> !voter.equals(member.self()))
                 .map(voter -> ask(server.name(), member.self(), voter))
                 .toList();
-        switch (DigestVerdict.of(own, others, voters.size())) {
+        DigestVerdict verdict = DigestVerdict.of(own, others, voters.size());
+        switch (verdict) {
             case UNKNOWN -> {}
             case CONFIRMED -> undecided.remove(server.name());
             case UNDECIDED -> {
@@ -110,6 +118,7 @@ final class ReplicaChecks implements LinkService, AutoCloseable {
                 }
             }
         }
+        return verdict == DigestVerdict.CONFIRMED;
     }
 
     private List<Digest> ask(String group, MemberId from, MemberId to) {

@@ -84,7 +84,7 @@ class HeartbeatsTest {
                 () -> known,
                 _ -> new TreeMap<>());
         open.add(heartbeats);
-        heartbeats.start();
+        heartbeats.start(_ -> true);
         var _ = coordinator.next();
         var _ = other.next();
     }

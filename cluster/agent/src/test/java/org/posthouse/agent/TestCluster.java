@@ -60,7 +60,7 @@ final class TestCluster implements AutoCloseable {
     /// Nodes end here by closing their links, so none need be given up for its silence.
     private static final LinkSettings LINKS = LinkSettings.DEFAULT.withLiveness(PATIENCE);
 
-    private static final String USER = "anna@example.org";
+    static final String USER = "anna@example.org";
 
     final SortedMap<String, NodeAgent> agents = new ConcurrentSkipListMap<>();
     final Map<String, MailStore> stores = new ConcurrentHashMap<>();
@@ -287,6 +287,14 @@ final class TestCluster implements AutoCloseable {
         status.virtualServers().forEach(server -> text.append("\n").append(server));
         status.events().forEach(event -> text.append("\n").append(event));
         return text.toString();
+    }
+
+    /// Adds the user who gets the messages of [#deliver] to the directory.
+    void addUser() throws IOException {
+        Reply reply = any().submit(new Command.AddUser(USER, "hash", Optional.empty(), 0), PATIENCE);
+        if (!reply.accepted()) {
+            throw new IOException(reply.message());
+        }
     }
 
     /// Delivers a message where the virtual server is open, as often as it takes.

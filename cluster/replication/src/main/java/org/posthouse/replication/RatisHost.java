@@ -224,6 +224,7 @@ public final class RatisHost implements ReplicationHost {
         if (owner != hosted) {
             throw new IOException("group " + group + " is open here already");
         }
+        rpc.guard(folder.id(), group);
         if (closed) {
             groups.remove(group, hosted);
             throw new IOException("this host is closed");

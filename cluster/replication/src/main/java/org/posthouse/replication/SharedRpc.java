@@ -49,6 +49,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
@@ -86,6 +87,9 @@ public final class SharedRpc implements ServerFactory {
 
     /// When a peer last answered a request for its vote.
     private final Map<RaftPeerId, Long> answered = new ConcurrentHashMap<>();
+
+    private final Map<RaftGroupId, GroupName> names = new ConcurrentHashMap<>();
+    private volatile PeerGate gate = PeerGate.OPEN;
 
     private final HeartbeatBatcher batcher;
     private final GrpcServicesImpl grpc;
@@ -132,6 +136,24 @@ public final class SharedRpc implements ServerFactory {
         rpc.grpc.start();
         rpc.batcher.start();
         return rpc;
+    }
+
+    /// Sets who decides on the requests of all groups. It is to be set before the first group is opened.
+    public void gate(PeerGate other) {
+        gate = other;
+    }
+
+    /// Has the [PeerGate] asked about a group's requests, under this name.
+    void guard(RaftGroupId group, GroupName name) {
+        names.put(group, name);
+    }
+
+    private void admit(RaftRpcRequestProto request, ByteString peer, boolean vote) throws GroupMismatchException {
+        GroupName group = names.get(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
+        String node = RaftIds.member(RaftPeerId.valueOf(peer)).node();
+        if (group != null && !gate.admits(group, node, vote)) {
+            throw new GroupMismatchException(group + " is not open to " + node + " yet");
+        }
     }
 
     HeartbeatBatcher batcher() {
@@ -244,6 +266,7 @@ public final class SharedRpc implements ServerFactory {
         if (!here.equals(meant)) {
             throw new GroupMismatchException(meant + " is not here; in " + group + " this is " + here);
         }
+        admit(request, request.getRequestorId(), false);
         return receiver;
     }
 
@@ -372,6 +395,7 @@ public final class SharedRpc implements ServerFactory {
         /// would give it its whole timeout twice.
         @Override
         public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+            rpc.admit(request.getServerRequest(), request.getServerRequest().getReplyId(), !request.getPreVote());
             RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
             OptionalLong silent = heard.silentNanos(peer);
             return silent.isPresent() && silent.getAsLong() > rpc.silentAfter.toNanos()
@@ -450,6 +474,9 @@ public final class SharedRpc implements ServerFactory {
             return RequestVoteReplyProto.getDefaultInstance();
         }
         EntryReceiver receiver = receiverOf(request.getServerRequest());
+        if (!request.getPreVote()) {
+            admit(request.getServerRequest(), request.getServerRequest().getRequestorId(), true);
+        }
         RequestVoteReplyProto reply = receiver.server().requestVote(request);
         receiver.heard().answered(request, reply);
         return reply;

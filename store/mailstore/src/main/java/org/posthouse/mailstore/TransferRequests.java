@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.apply.ActionCodec;
 import org.posthouse.mailstore.apply.ApplyResult;
@@ -23,6 +24,7 @@ public final class TransferRequests {
     static final int BODIES = 5;
     static final int MEMOS = 6;
     static final int DELETED = 20;
+    static final int HAS_DELIVERY = 21;
 
     /// An answer ends with the item that makes it longer.
     static final int PAGE_BYTES = 1 << 20;
@@ -69,6 +71,9 @@ public final class TransferRequests {
                 case BODIES -> bodies(store, in, out);
                 case DELETED -> DeletedMail.answer(store, in, out);
                 case MEMOS -> memos(store, in, out);
+                case HAS_DELIVERY ->
+                    out.flag(DeliveryRecords.reachedAll(
+                            store, List.of(new Action.Target(in.text(), in.text(), Flags.NONE)), in.text()));
                 default -> throw new StoreException(StoreException.Kind.REFUSED, "the owner has an earlier release");
             }
             store.confirm(epoch);

@@ -202,6 +202,15 @@ public final class UserMail {
         }
     }
 
+    /// Whether a recent delivery to this folder has reached the user. From feature level 23 on.
+    public boolean hasDelivery(String folder, String deliveryId) throws IOException {
+        return ask(request(TransferRequests.HAS_DELIVERY)
+                        .text(user)
+                        .text(folder)
+                        .text(deliveryId))
+                .flag();
+    }
+
     /// What imports have remembered of this user under keys with a prefix.
     public SortedMap<String, String> memos(String prefix) throws IOException {
         TreeMap<String, String> all = new TreeMap<>();
@@ -297,7 +306,7 @@ public final class UserMail {
             } catch (IOException e) {
                 failure = e;
             }
-            if (!passing(failure)
+            if (!isTemporary(failure)
                     || System.nanoTime() - begun >= patience.toNanos()
                     || Thread.currentThread().isInterrupted()) {
                 throw new IOException(failure.getMessage(), failure);
@@ -308,7 +317,8 @@ public final class UserMail {
         }
     }
 
-    private static boolean passing(Exception failure) {
+    /// Whether a request that has failed this way may succeed later.
+    public static boolean isTemporary(Exception failure) {
         return !(failure instanceof StoreException refusal)
                 || EnumSet.of(StoreException.Kind.NOT_OPEN, StoreException.Kind.UNKNOWN, StoreException.Kind.OVERLOADED)
                         .contains(refusal.kind());

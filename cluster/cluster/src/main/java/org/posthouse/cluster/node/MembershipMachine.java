@@ -16,6 +16,7 @@ public final class MembershipMachine {
     private static final int RETURN_TRIES = 2;
 
     private static final String TAKEN_OUT = "it was taken out of the cluster group";
+    private static final String ROLLED_BACK = "its disk was rolled back to an earlier state";
     private static final String OUTDATED = "it went by an incarnation that does not count any more";
 
     private final String node;
@@ -49,6 +50,10 @@ public final class MembershipMachine {
 
     /// Others' heartbeats say that the group goes on without this replica; see [Duty.Rejoin].
     public record Excluded(int incarnation, boolean whole) implements Input {}
+
+    /// The node's disk was rolled back, so all that it holds counts as wiped. It stands for [Closed], or is the result
+    /// of [Reopen].
+    public record RolledBack() implements Input {}
 
     /// The effect succeeded.
     public record Done() implements Input {}
@@ -116,8 +121,9 @@ public final class MembershipMachine {
     ///
     /// @param now milliseconds of a monotonic clock
     public Optional<Effect> step(Input input, long now) {
-        closed |= input instanceof Closed;
-        if (current != null && (input instanceof Closed || input instanceof Excluded)) {
+        boolean closes = input instanceof Closed || (input instanceof RolledBack && !(current instanceof Reopen));
+        closed |= closes;
+        if (current != null && (closes || input instanceof Excluded)) {
             return Optional.empty();
         }
         Optional<Effect> next =
@@ -125,6 +131,7 @@ public final class MembershipMachine {
                     case Started _ -> then(new Reopen());
                     case Closed _ -> Optional.empty();
                     case Excluded excluded -> excluded(excluded);
+                    case RolledBack _ -> rolledBack();
                     case Opened(int as) -> opened(as, now);
                     case Missing(boolean damaged) -> missing(damaged);
                     case Answered(Reply reply) -> answered(reply);
@@ -151,6 +158,11 @@ public final class MembershipMachine {
         }
         String reason = empty ? "its folder was empty" : "its replica of the cluster group is damaged or gone";
         attempt = new Attempt(Cause.NO_REPLICA, empty, 0, reason);
+        return then(new CheckDisk());
+    }
+
+    private Optional<Effect> rolledBack() {
+        attempt = new Attempt(Cause.NO_REPLICA, true, 0, ROLLED_BACK);
         return then(new CheckDisk());
     }
 

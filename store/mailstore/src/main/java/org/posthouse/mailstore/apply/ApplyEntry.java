@@ -9,6 +9,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Meta;
+import org.posthouse.mailstore.salvage.Ancestry;
 
 /// Applies one entry: the gate first, then what it says.
 public final class ApplyEntry {
@@ -74,6 +75,7 @@ public final class ApplyEntry {
                             + " is too old to reopen it");
         }
         meta.generation = Math.max(meta.generation, open.generation());
+        Ancestry.record(work, work.entryIndex, open.timeMillis());
         meta.openIndex = work.entryIndex;
         meta.openedBy = open.node();
         meta.openVersion = open.version();

@@ -14,6 +14,7 @@ import java.util.UUID;
 /// | `2` | number | the same for a body |
 /// | `3` | owner, 0, folder, 0 | [MoveMark] |
 /// | `3` | owner, 0, folder, 0, mailbox | the mailbox belongs to that move |
+/// | `4` | index of an `Open` | the state in which that owner found the store ([Ancestry]) |
 /// | `A` | | [Meta], in part local |
 /// | `B` | body | [Rows.BodyRow] |
 /// | `C` | mailbox, mod-sequence, uid | of an expunged message: the mod-sequence at which it came |
@@ -48,6 +49,7 @@ public final class Keys {
     public static final byte MAILBOX_NUMBER = '1';
     public static final byte BODY_NUMBER = '2';
     public static final byte MOVE = '3';
+    public static final byte ANCESTRY = '4';
     private static final byte META = 'A';
     public static final byte BODY = 'B';
     public static final byte CHANGE = 'C';

@@ -57,6 +57,9 @@ public final class Meta {
     /// From this level on, the store can skip the ids that a lost history may have given ([#uidsSkipped]).
     public static final int LEVEL_OF_SKIPS = 12;
 
+    /// From this level on, each `Open` is recorded, so that a fork between two replicas can be found.
+    public static final int LEVEL_OF_ANCESTRY = 12;
+
     /// From this level on, the transport queue recognises a repeat for each recipient, and the record of mail that
     /// a user's rules have sent moves with the user.
     public static final int LEVEL_OF_QUEUED_RECIPIENTS = 12;

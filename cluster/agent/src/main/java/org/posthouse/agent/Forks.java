@@ -1,0 +1,73 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Quorum;
+import org.posthouse.cluster.Replica;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.salvage.Ancestry;
+import org.posthouse.replication.GroupMember;
+import org.posthouse.replication.MemberId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds a replica that has forked from the others although no [RollbackWatch] has said so: the rollback was shorter
+/// than the pause between two greetings, or the rolled-back node is away.
+record Forks(Ancestries ancestries, OutvotedMail outvoted, NodeMemory remembered, Supplier<ClusterImage> image) {
+    private static final Logger LOG = LoggerFactory.getLogger(Forks.class);
+
+    /// Keeps a replica that a copy from the leader would overwrite, if it has entries that the leader never had.
+    void beforeCopy(String name, StorageGroup replica, String leader) throws IOException {
+        Ancestry own = Ancestry.of(replica);
+        if (own.recordsEpochs()
+                && ancestries.of(leader, name).flatMap(own::forkFrom).isPresent()) {
+            outvoted.keep(name, replica);
+        }
+    }
+
+    /// Discards a replica that has forked from a majority of its group's voters. Raft would never get it to follow.
+    void check(HostedServer server) throws IOException {
+        Optional<GroupMember> member = server.member();
+        Optional<Ancestry> own = server.group()
+                .filter(_ -> !server.voters().isEmpty())
+                .map(Ancestry::of)
+                .filter(Ancestry::recordsEpochs);
+        if (member.isEmpty() || own.isEmpty()) {
+            return;
+        }
+        List<String> forked = server.voters().stream()
+                .filter(voter -> !voter.equals(member.get().self()))
+                .map(MemberId::node)
+                .filter(node -> hasForked(own.get(), node, server.name()))
+                .toList();
+        if (forked.size() < Quorum.needed(server.voters().size())) {
+            return;
+        }
+        List<String> groups = new ArrayList<>(List.of(server.name()));
+        List<Replica> voters = image.get().clusterGroup().voters();
+        if (voters.stream().filter(voter -> forked.contains(voter.node())).count() >= Quorum.needed(voters.size())) {
+            groups.add(ClusterImage.CLUSTER_GROUP); // The same majority may have forked that too.
+        }
+        LOG.error(
+                "{}: {} have gone on without entries that this replica has; refilling {}",
+                server.name(),
+                forked,
+                groups);
+        if (server.member().equals(member)) {
+            remembered.discard(groups, NodeMemory.Discard.OUTVOTED, false);
+        }
+    }
+
+    private boolean hasForked(Ancestry own, String node, String group) {
+        try {
+            return ancestries.of(node, group).flatMap(own::forkFrom).isPresent();
+        } catch (IOException e) {
+            LOG.debug("{}: no ancestry from {}", group, node, e);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.mailstore.salvage.Ancestry;
+import org.posthouse.mailstore.salvage.Salvage;
+import org.posthouse.replication.Durable;
+import org.posthouse.replication.GroupName;
+import org.posthouse.replication.Recovery;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a replica that is about to be replaced and may be the only one with some acknowledged mail, and has that mail
+/// delivered again ([Salvage]).
+///
+/// ```
+/// set-aside/NAME.outvoted-INDEX/store/         hard links of the replica, until its mail is delivered
+/// set-aside/NAME.outvoted-INDEX/result.json    what came of it, until an operator deletes the folder
+/// set-aside/NAME.outvoted-INDEX/undelivered/   messages for which there is no mailbox
+/// ```
+final class OutvotedMail implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OutvotedMail.class);
+    private static final String INFIX = ".outvoted-";
+    private static final String STORE = "store";
+    private static final String RESULT = "result.json";
+    private static final long ROUND_MILLIS = 2_000;
+
+    private final NodeSettings settings;
+    private final StoreMemory memory;
+    private final SalvageHomes homes;
+    private final Path setAside;
+    private final NudgedLoop loop = new NudgedLoop("outvoted-mail", ROUND_MILLIS, this::round);
+    private volatile List<RollbackReport.Outvoted> report = List.of();
+    private volatile String failure = "";
+
+    OutvotedMail(NodeSettings settings, StoreMemory memory, SalvageHomes homes) {
+        this.settings = settings;
+        this.memory = memory;
+        this.homes = homes;
+        this.setAside = settings.folder().resolve("set-aside").toAbsolutePath();
+    }
+
+    void start() {
+        loop.start();
+    }
+
+    /// Keeps a closed replica whose log is about to be deleted. The whole log is applied first, since its last entries
+    /// may have been acknowledged without being marked as committed.
+    ///
+    /// @param always whether to keep it even if its release is too old to tell what only it has
+    void keepClosed(String name, boolean always) throws IOException {
+        try (StorageGroup replica = replicaIn(settings.folder().resolve(STORE).resolve(name))) {
+            replica.open();
+            try {
+                applyLog(name, replica);
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("{}: cannot apply the rest of the discarded replica's log: {}", name, e.toString());
+            }
+            if (always || Ancestry.of(replica).recordsEpochs()) {
+                keep(name, replica);
+            }
+        }
+    }
+
+    private void applyLog(String name, StorageGroup replica) throws IOException {
+        Recovery log = new Recovery(settings.folder().resolve("raft"), settings.clusterId());
+        GroupName group = new GroupName(name);
+        Optional<Recovery.Snapshot> snapshot = log.look(group, (_, _) -> {}).snapshot();
+        if (snapshot.isPresent()
+                && snapshot.get().position().index() > replica.applied().index()) {
+            replica.restore(snapshot.get().folder(), snapshot.get().position());
+        }
+        log.look(group, (position, entry) -> {
+            if (position.index() > replica.applied().index()) {
+                replica.apply(position, entry);
+            }
+        });
+    }
+
+    /// Keeps an open replica as it is now. Durable on return; may be repeated.
+    void keep(String name, StorageGroup replica) throws IOException {
+        Path folder = setAside.resolve(name + INFIX + replica.applied().index());
+        if (replica.applied().index() < 0 || Files.exists(folder)) {
+            return;
+        }
+        Path making = settings.folder().resolve("agent").resolve(name + INFIX + "new");
+        Durable.deleteTree(making);
+        replica.linkInto(Files.createDirectories(making.resolve(STORE)));
+        Durable.syncFolder(making);
+        Files.createDirectories(setAside);
+        Files.move(making, folder, StandardCopyOption.ATOMIC_MOVE);
+        Durable.syncFolder(setAside);
+        loop.nudge();
+    }
+
+    private StorageGroup replicaIn(Path folder) {
+        return new StorageGroup(folder, memory, settings.store().withCorrupt((_, _) -> {}), new Gate("outvoted"));
+    }
+
+    /// Never waits for the disk.
+    List<RollbackReport.Outvoted> report() {
+        return report;
+    }
+
+    private void round() {
+        try {
+            for (Path folder : refresh()) {
+                salvage(folder);
+            }
+            refresh();
+        } catch (IOException e) {
+            LOG.warn("Cannot read {}: {}", setAside, e.toString());
+        }
+    }
+
+    /// Updates the report, and returns the folders that still have their store.
+    private List<Path> refresh() throws IOException {
+        List<RollbackReport.Outvoted> found = new ArrayList<>();
+        List<Path> pending = new ArrayList<>();
+        if (Files.isDirectory(setAside)) {
+            try (DirectoryStream<Path> folders = Files.newDirectoryStream(setAside, "*" + INFIX + "*")) {
+                for (Path folder : folders) {
+                    Optional<Salvage.Result> result = Files.exists(folder.resolve(RESULT))
+                            ? Optional.of(Json.read(Files.readAllBytes(folder.resolve(RESULT)), Salvage.Result.class))
+                            : Optional.empty();
+                    if (Files.exists(folder.resolve(STORE))) {
+                        pending.add(folder);
+                    }
+                    found.add(new RollbackReport.Outvoted(
+                            name(folder), folder.toString(), result, result.isPresent() ? "" : failure));
+                }
+            }
+        }
+        report = List.copyOf(found);
+        return pending;
+    }
+
+    private static String name(Path folder) {
+        String file = folder.getFileName().toString();
+        return file.substring(0, file.lastIndexOf(INFIX));
+    }
+
+    private void salvage(Path folder) {
+        try {
+            if (Files.exists(folder.resolve(RESULT)) || deliver(folder)) {
+                Durable.deleteTree(folder.resolve(STORE));
+            } else {
+                Durable.deleteTree(folder);
+            }
+            failure = "";
+        } catch (IOException | StoreException e) {
+            if (!failure.equals(String.valueOf(e.getMessage()))) {
+                failure = String.valueOf(e.getMessage());
+                LOG.warn("{}: cannot check the mail in {} yet, will retry: {}", name(folder), folder, failure);
+            }
+        }
+    }
+
+    /// @return false if the replica has nothing that the others lack
+    private boolean deliver(Path folder) throws IOException {
+        String name = name(folder);
+        Ancestry present = homes.ancestry(name);
+        try (StorageGroup replica = replicaIn(folder.resolve(STORE))) {
+            replica.open();
+            Ancestry own = Ancestry.of(replica);
+            if (!own.recordsEpochs()) {
+                throw new IOException("it dates from before 'posthouse upgrade --finish', and cannot be compared");
+            }
+            Optional<Ancestry.Start> fork = own.forkFrom(present);
+            if (fork.isEmpty()) {
+                return false;
+            }
+            Salvage.Result result = new Salvage(replica, fork.get(), homes.of(name), folder).run();
+            Durable.write(folder.resolve(RESULT), Json.bytes(result));
+            LOG.warn(
+                    "{}: {} messages that only the outvoted replica had were delivered again; {} are kept in {}",
+                    name,
+                    result.delivered(),
+                    result.kept(),
+                    folder);
+            return true;
+        }
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+    }
+}

@@ -1,0 +1,310 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.node.RollbackMachine;
+import org.posthouse.cluster.node.RollbackMachine.Address;
+import org.posthouse.cluster.node.RollbackMachine.Greeting;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkListener;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.Links;
+import org.posthouse.link.Opening;
+import org.posthouse.link.UnknownKindException;
+import org.posthouse.replication.Durable;
+import org.posthouse.replication.GroupMember;
+import org.posthouse.replication.GroupName;
+import org.posthouse.replication.PeerGate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Drives the node's [RollbackMachine]: greets the peers by calls of kind `runs`, keeps `agent/runs.json`, and takes
+/// the replicas that a verdict names out of service.
+final class RollbackWatch implements LinkService, LinkListener, PeerGate, AutoCloseable {
+    static final String KIND = "runs";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RollbackWatch.class);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+
+    /// A clone ends itself, and is heard again whenever its machine restarts it.
+    private static final long CLONE_SHOWN_MILLIS = 30_000;
+
+    private final NodeSettings settings;
+    private final NodeMemory remembered;
+    private final Links links;
+    private final Supplier<List<GroupMember>> members;
+    private final Path file;
+    private final NudgedLoop greeting = new NudgedLoop("greetings", RollbackMachine.GREET_MILLIS, this::greetAll);
+    private final NudgedLoop saving = new NudgedLoop("run-history", RollbackMachine.GREET_MILLIS, this::save);
+    private final Set<String> beingGreeted = ConcurrentHashMap.newKeySet();
+    private final Map<String, Clone> clones = new ConcurrentHashMap<>();
+    private final ReentrantLock lock = new ReentrantLock(); // never held while the disk is used
+    private final RollbackMachine machine; // under lock
+
+    /// @param cluster its id: a recovered cluster begins without memories
+    private record Stored(String cluster, RollbackMachine.Saved saved) {}
+
+    private record Clone(String address, long heardAt) {}
+
+    /// @param members the replicas that are open here
+    RollbackWatch(NodeSettings settings, NodeMemory remembered, Links links, Supplier<List<GroupMember>> members)
+            throws IOException {
+        this.settings = settings;
+        this.remembered = remembered;
+        this.links = links;
+        this.members = members;
+        this.file = settings.folder().resolve("agent").resolve("runs.json");
+        SortedSet<String> peers = new TreeSet<>(settings.peers().keySet());
+        peers.remove(settings.node());
+        long process = new SecureRandom().nextLong(1, Long.MAX_VALUE);
+        machine = new RollbackMachine(load(), remembered.incarnation() == 0, process, peers, Heartbeats.millis());
+    }
+
+    private RollbackMachine.Saved load() throws IOException {
+        if (Files.notExists(file)) {
+            return RollbackMachine.Saved.EMPTY;
+        }
+        byte[] bytes = Files.readAllBytes(file);
+        try {
+            Stored stored = Json.read(bytes, Stored.class);
+            return stored.cluster().equals(cluster()) ? stored.saved() : RollbackMachine.Saved.EMPTY;
+        } catch (IOException e) {
+            LOG.warn("{} is damaged, and is begun anew: {}", file, e.getMessage());
+            return RollbackMachine.Saved.EMPTY;
+        }
+    }
+
+    private String cluster() {
+        return settings.clusterId().toString();
+    }
+
+    void start() {
+        saving.start();
+        saving.nudge();
+        greeting.start();
+    }
+
+    private <T> T ask(Function<RollbackMachine, T> question) {
+        lock.lock();
+        try {
+            return question.apply(machine);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void tell(Runnable change) {
+        ask(_ -> {
+            change.run();
+            return null;
+        });
+    }
+
+    private static String node(Link link) {
+        return link.peer().substring(link.peer().indexOf(':') + 1);
+    }
+
+    // ---- greetings
+
+    @Override
+    public void up(Link link) {
+        greet(link);
+    }
+
+    @Override
+    public void down(Link link, String reason) {
+        tell(() -> machine.unreachable(node(link)));
+    }
+
+    private void greetAll() {
+        links.standing().forEach(this::greet);
+        if (ask(own -> own.hurries(Heartbeats.millis()))) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RollbackMachine.HURRY_MILLIS));
+            greeting.nudge();
+        }
+    }
+
+    private void greet(Link link) {
+        String peer = node(link);
+        if (!beingGreeted.add(peer)) {
+            return;
+        }
+        Thread.ofVirtual().name("greet-" + peer).start(() -> {
+            try {
+                exchange(link, peer);
+            } catch (UnknownKindException _) {
+                tell(() -> machine.remembersNothing(peer));
+            } catch (IOException e) {
+                LOG.debug("Greeting {} failed", peer, e);
+                tell(() -> machine.unreachable(peer));
+            } finally {
+                beingGreeted.remove(peer);
+            }
+        });
+    }
+
+    private void exchange(Link link, String peer) throws IOException {
+        long askedAt = Heartbeats.millis();
+        var head = new Opening(KIND, new TreeMap<>(Map.of(Heartbeats.CLUSTER_FIELD, cluster())));
+        byte[] question = Json.bytes(ask(own -> own.question(peer)));
+        Greeting answer = Json.read(link.call(head, question, CALL_TIMEOUT), Greeting.class);
+        if (ask(own -> own.answered(peer, answer, askedAt, Heartbeats.millis()))) {
+            noteClone(link);
+        }
+        if (ask(RollbackMachine::isClone)) {
+            settings.halt()
+                    .halt("another process already runs as " + settings.node() + ", and " + peer + " reaches that one"
+                            + " at the node's address. If this machine is a clone, empty " + settings.folder()
+                            + " and join it under a name of its own");
+        }
+        carryOutSoon();
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+        if (!cluster().equals(head.field(Heartbeats.CLUSTER_FIELD))) {
+            throw new IOException(settings.node() + " is a member of another cluster");
+        }
+        Greeting question = Json.read(request, Greeting.class);
+        Greeting answer = ask(own -> own.asked(node(from), question, Heartbeats.millis()));
+        if (answer.address() == Address.ANOTHER_PROCESS) {
+            noteClone(from);
+        } else if (answer.address() != Address.RECEIVER) {
+            links.link(from.peer()).ifPresent(this::greet);
+        }
+        carryOutSoon();
+        return Json.bytes(answer);
+    }
+
+    private void noteClone(Link link) {
+        String address = link.peerAddress().map(InetAddress::getHostAddress).orElse("an unknown address");
+        if (!clones().containsKey(node(link))) {
+            LOG.error("Two processes run as {}; one of them is at {}. Stop the clone.", node(link), address);
+        }
+        clones.put(node(link), new Clone(address, Heartbeats.millis()));
+    }
+
+    /// See [RollbackReport#clones].
+    SortedMap<String, String> clones() {
+        SortedMap<String, String> recent = new TreeMap<>();
+        clones.forEach((node, clone) -> {
+            if (Heartbeats.millis() - clone.heardAt() < CLONE_SHOWN_MILLIS) {
+                recent.put(node, clone.address());
+            }
+        });
+        return recent;
+    }
+
+    // ---- what the node may do
+
+    /// Whether the node at the other end has confirmed this process, and so may get its heartbeats.
+    boolean vouchedBy(Link link) {
+        return ask(own -> own.vouchedBy(node(link)));
+    }
+
+    @Override
+    public boolean admits(GroupName group, String node, boolean vote) {
+        lock.lock();
+        try {
+            // The machine is read first: it lets a verdict go only after the node's memory has it.
+            if (!machine.admits(node, Heartbeats.millis())
+                    || remembered.discarded(group.value()).isPresent()) {
+                return false;
+            }
+            if (vote) {
+                machine.votes(group.value());
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    // ---- verdicts and the disk
+
+    private void carryOutSoon() {
+        if (ask(RollbackMachine::verdict).isPresent()) {
+            saving.nudge();
+        }
+    }
+
+    private void save() {
+        try {
+            Optional<RollbackMachine.Verdict> verdict = ask(RollbackMachine::verdict);
+            if (verdict.isPresent()) {
+                carryOut(verdict.get());
+            }
+            long applied = 0;
+            for (GroupMember member : members.get()) {
+                GroupMember.View view = member.view();
+                applied += view.applied().index();
+                if (view.failure().isEmpty()
+                        && remembered.discarded(member.group().value()).isPresent()) {
+                    Thread.ofVirtual() // Closing takes up to a second for each.
+                            .name("discard-" + member.group())
+                            .start(() -> member.fail("its log cannot be trusted after a rollback", null));
+                }
+            }
+            long progress = applied;
+            Optional<RollbackMachine.Saved> due = ask(own -> own.tick(progress));
+            if (due.isPresent()) {
+                Durable.write(file, Json.bytes(new Stored(cluster(), due.get())));
+                tell(() -> machine.saved(due.get()));
+            }
+            verdict.ifPresent(_ -> greeting.nudge());
+        } catch (IOException e) {
+            LOG.debug("Cannot write {}, will retry", file, e); // DiskWatch reports the disk.
+        }
+    }
+
+    private void carryOut(RollbackMachine.Verdict verdict) throws IOException {
+        SortedSet<String> held = new TreeSet<>(remembered.held().keySet());
+        held.add(ClusterImage.CLUSTER_GROUP);
+        SortedSet<String> discarded = verdict.discards(held);
+        switch (verdict) {
+            case RollbackMachine.RolledBack(String peer, SortedSet<String> forked) -> {
+                remembered.discard(discarded, NodeMemory.Discard.ROLLED_BACK, verdict.wipes());
+                LOG.error(
+                        "This node's disk was rolled back: {} remembers a later state. {}",
+                        peer,
+                        verdict.wipes()
+                                ? "It counts as wiped, and will be refilled."
+                                : "It has already voted in " + forked + ", whose other replicas will be refilled.");
+            }
+            case RollbackMachine.Outvoted(String peer, SortedSet<String> _) -> {
+                remembered.discard(discarded, NodeMemory.Discard.OUTVOTED, false);
+                LOG.error(
+                        "The disk of {} was rolled back, and it has gone on without this node. Refilling the replicas"
+                                + " of {} here; mail that only they have will be delivered again.",
+                        peer,
+                        discarded);
+            }
+        }
+        tell(() -> machine.carriedOut(verdict));
+    }
+
+    @Override
+    public void close() {
+        greeting.close();
+        saving.close();
+    }
+}

@@ -1,0 +1,127 @@
+package org.posthouse.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.salvage.Salvage;
+import org.posthouse.replication.Durable;
+
+/// Three real agents, of which n2 has its folder set back to a snapshot while the others are off.
+@Timeout(600)
+class RollbackTest {
+    @TempDir
+    private Path folder;
+
+    private TestCluster started() throws IOException {
+        TestCluster cluster = new TestCluster(folder, 3, 1);
+        cluster.startAll();
+        cluster.awaitWhole("vs1");
+        cluster.addUser();
+        cluster.deliver("vs1", "a1");
+        cluster.awaitEqualDigests();
+        return cluster;
+    }
+
+    private void snapshot(TestCluster cluster) throws IOException {
+        cluster.stop("n2");
+        try (Stream<Path> files = Files.walk(cluster.folder("n2"))) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        folder.resolve("snapshot").resolve(cluster.folder("n2").relativize(file)),
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        cluster.start("n2");
+    }
+
+    private void setBack(TestCluster cluster) throws IOException {
+        Durable.deleteTree(cluster.folder("n2"));
+        Files.move(folder.resolve("snapshot"), cluster.folder("n2"));
+    }
+
+    /// Waits until a node has saved that it heard n2 in its second run.
+    private static void awaitRemembered(TestCluster cluster, String node) {
+        cluster.await(node + " remembers the second run of n2", () -> Files.readString(
+                        cluster.folder(node).resolve("agent/runs.json"))
+                .replaceAll(".*\"n2\":\\{|\"n3\":.*", "")
+                .contains("\"number\":2"));
+    }
+
+    private static RollbackReport report(TestCluster cluster, String node) {
+        return cluster.agents.get(node).rollbacks();
+    }
+
+    private static long uidValidity(TestCluster cluster) {
+        MailStore store = cluster.stores.get(cluster.owner("vs1") + "/vs1");
+        return store.mailbox(TestCluster.USER, "INBOX")
+                .map(Mailbox::uidValidity)
+                .orElseThrow();
+    }
+
+    @Test
+    void aNodeThatIsBehindWhatAPeerRemembersWaitsForTheOneThatHasTheMail() throws IOException {
+        try (TestCluster cluster = started()) {
+            long validity = uidValidity(cluster);
+            snapshot(cluster);
+            awaitRemembered(cluster, "n3");
+            cluster.stop("n3");
+            cluster.deliver("vs1", "b1");
+            cluster.stopAll();
+            setBack(cluster);
+
+            cluster.start("n2");
+            cluster.start("n3");
+            cluster.await("n2 knows", () -> report(cluster, "n2").rolledBack());
+            cluster.start("n1");
+            cluster.await("n2 is taken in again", () -> !report(cluster, "n2").rolledBack());
+            cluster.awaitWhole("vs1");
+            cluster.awaitEqualDigests();
+
+            assertThat(cluster.image().nodes().get("n2").incarnation()).isGreaterThan(1);
+            assertThat(cluster.messages("vs1")).isEqualTo(2);
+            assertThat(uidValidity(cluster)).isEqualTo(validity);
+            cluster.await("nothing is left aside", () -> report(cluster, "n2").equals(RollbackReport.NONE));
+        }
+    }
+
+    @Test
+    void whatOnlyAnOutvotedReplicaHasIsDeliveredAgain() throws IOException {
+        try (TestCluster cluster = started()) {
+            long validity = uidValidity(cluster);
+            cluster.stop("n3");
+            snapshot(cluster);
+            List.of("b1", "b2", "b3").forEach(id -> cluster.deliver("vs1", id));
+            awaitRemembered(cluster, "n1");
+            cluster.stopAll();
+            setBack(cluster);
+
+            cluster.start("n2");
+            cluster.start("n3");
+            cluster.deliver("vs1", "c1");
+            cluster.deliver("vs1", "b3"); // as a front end repeats what was not answered
+            cluster.start("n1");
+            cluster.await("n1 has delivered its mail", () -> report(cluster, "n1").outvoted().stream()
+                    .anyMatch(each -> each.result().isPresent()));
+            cluster.awaitWhole("vs1");
+            cluster.awaitEqualDigests();
+
+            assertThat(report(cluster, "n1").outvoted())
+                    .extracting(RollbackReport.Outvoted::result)
+                    .containsExactly(Optional.of(new Salvage.Result(2, 0)));
+            assertThat(cluster.messages("vs1")).isEqualTo(5);
+            assertThat(uidValidity(cluster)).isGreaterThan(validity);
+        }
+    }
+}
