@@ -48,7 +48,7 @@ public final class FrontEnd implements AutoCloseable {
     /// port by its word (`smtp`, `submission`, `imap`, `imaps`), `sessions`, `connections`; of the public addresses
     /// `holds` and `unable`, with commas between, and `trouble`; `certificate-ends`,
     /// milliseconds since 1970; `shut`, whether it lets nobody in; `helo`, its host name, while it makes
-    /// connections for nodes.
+    /// connections for nodes; `routes`, see [Routes#usable].
     public static final String HEARTBEAT_KIND = "front-end";
 
     /// Another front end has the address already.
@@ -305,6 +305,7 @@ public final class FrontEnd implements AutoCloseable {
         fields.put("sessions", Integer.toString(now.sessions()));
         fields.put("connections", Integer.toString(now.connections()));
         fields.put("shut", Boolean.toString(doors.areShut()));
+        routes.usable().ifPresent(usable -> fields.put("routes", usable));
         fields.put("helo", closed.getCount() == 0 ? "" : settings.smtp().hostName());
         HeldAddresses.Report has = addresses.report();
         fields.put("holds", String.join(",", has.held()));

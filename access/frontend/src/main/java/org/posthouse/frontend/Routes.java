@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.posthouse.cluster.Route;
 import org.posthouse.link.Link;
 import org.posthouse.session.Owners;
@@ -22,6 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class Routes implements Owners {
     /// More virtual servers than any cluster has; a node that names more is broken.
     private static final int ROUTES_MAX = 10_000;
+
+    private static final int TOLD_CHARS_MAX = 32_000;
 
     private static final Logger log = LoggerFactory.getLogger(Routes.class);
 
@@ -108,6 +111,15 @@ public final class Routes implements Owners {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// The routes to whose node a link stands, as `vs1=n1,vs2=n3`; empty if they do not fit into a heartbeat.
+    Optional<String> usable() {
+        return Optional.of(all().stream()
+                        .filter(route -> link(route).isPresent())
+                        .map(route -> route.virtualServer() + "=" + route.node())
+                        .collect(Collectors.joining(",")))
+                .filter(text -> text.length() <= TOLD_CHARS_MAX);
     }
 
     @Override

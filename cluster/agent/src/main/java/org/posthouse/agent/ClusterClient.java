@@ -65,8 +65,9 @@ public final class ClusterClient {
 
     /// The same, unparsed.
     public byte[] statusJson(Duration deadline) throws IOException {
-        Opening request =
-                new Opening(StatusGatherer.KIND, new TreeMap<>(Map.of(StatusGatherer.CONDITIONS_FIELD, "true")));
+        Opening request = new Opening(
+                StatusGatherer.KIND,
+                new TreeMap<>(Map.of(StatusGatherer.CONDITIONS_FIELD, "true", Hazards.FIELD, "true")));
         return Compressed.unpack(link.call(request, new byte[0], deadline));
     }
 }

@@ -60,7 +60,9 @@ final class ControlServices {
                 Set<String> fields = head.fields().keySet();
                 return fields.contains(StatusGatherer.LOCAL_FIELD)
                         ? Json.bytes(status.local(fields))
-                        : Compressed.pack(status.gather(fields.contains(StatusGatherer.CONDITIONS_FIELD))
+                        : Compressed.pack(status.gather(
+                                        fields.contains(StatusGatherer.CONDITIONS_FIELD),
+                                        fields.contains(Hazards.FIELD))
                                 .json());
             }
         });

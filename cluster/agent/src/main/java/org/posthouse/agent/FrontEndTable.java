@@ -15,12 +15,14 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClientProtocol.Port;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
 import org.posthouse.wire.LogText;
+import org.posthouse.wire.TrustedClock;
 
 /// Front ends as this node hears them: each tells all nodes every 150 ms that it is there, what it carries, and which
 /// of the public addresses it has. The coordinator decides by it who holds those.
@@ -46,6 +48,7 @@ final class FrontEndTable implements LinkService {
     private final LongSupplier millis;
     private final ReentrantLock lock = new ReentrantLock();
     private final SortedMap<String, Heard> heard = new TreeMap<>(); // under lock
+    private final FrontEndRoutes routes = new FrontEndRoutes(); // under lock
     private volatile Runnable back = () -> {};
 
     private record Heard(Map<String, String> fields, Link from, long at, FrontEndProcesses processes) {
@@ -96,6 +99,7 @@ final class FrontEndTable implements LinkService {
             FrontEndProcesses processes = before == null ? new FrontEndProcesses() : before.processes;
             processes.heard(from.peerAddress(), fields.getOrDefault("pid", ""), now);
             heard.put(name, new Heard(fields, from, now, processes));
+            routes.heard(name, head.fields().get(FrontEndRoutes.FIELD), now);
             missed = before == null || now - before.at > MISSED_AFTER_MILLIS;
         } finally {
             lock.unlock();
@@ -129,6 +133,17 @@ final class FrontEndTable implements LinkService {
             lock.unlock();
         }
         return facts;
+    }
+
+    /// See [FrontEndRoutes#unserved].
+    SortedMap<String, List<String>> unserved(ClusterImage image, ClusterImage groups) {
+        lock.lock();
+        try {
+            return routes.unserved(
+                    image, groups, millis.getAsLong(), TrustedClock.system().millis());
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// As ways out for mail.

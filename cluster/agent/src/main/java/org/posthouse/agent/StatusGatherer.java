@@ -148,11 +148,12 @@ final class StatusGatherer {
 
     /// The whole report; takes 700 ms at most when nodes do not answer.
     StatusReport gather() {
-        return gather(true);
+        return gather(true, true);
     }
 
     /// @param conditions see [#CONDITIONS_FIELD]
-    StatusReport gather(boolean conditions) {
+    /// @param hazards see [Hazards#FIELD]
+    StatusReport gather(boolean conditions, boolean hazards) {
         ClusterImage groups = cluster.image();
         ClusterImage recorded = groups.named();
         Facts facts = groups.named(heartbeats.facts());
@@ -202,6 +203,7 @@ final class StatusGatherer {
                 engines(image),
                 sites(image, facts, servers),
                 GrowthAdvice.of(image).orElse(""),
+                hazards ? Hazards.of(image, facts, frontEnds.unserved(image, groups)) : Optional.empty(),
                 history.subList(Math.max(0, history.size() - EVENTS_SHOWN), history.size()));
     }
 

@@ -37,6 +37,7 @@ public record StatusReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineStatus> engines,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SiteStatus> sites,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String growthAdvice,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Hazards> hazards,
         List<HistoryEntry> events) {
 
     /// A node of an earlier release tells nothing of front ends.
@@ -47,6 +48,7 @@ public record StatusReport(
         engines = engines == null ? List.of() : engines;
         sites = sites == null ? List.of() : sites;
         growthAdvice = growthAdvice == null ? "" : growthAdvice;
+        hazards = hazards == null ? Optional.empty() : hazards;
     }
 
     /// A content scanner.

@@ -68,6 +68,16 @@ class ThreeNodesTest {
             cluster.awaitStatus(cut, status -> status.virtualServers().stream()
                     .anyMatch(server ->
                             !server.survivesOwnerLoss() && server.reason().contains(cut)));
+            Link link = cluster.operator("n1");
+            cluster.await("the cut in the report", () -> new ClusterClient(link)
+                    .status().hazards().stream()
+                            .flatMap(hazards -> hazards.cuts().stream())
+                            .anyMatch(one -> one.text().contains(cut)));
+            // An earlier release does not ask for them, and would reject them.
+            byte[] whole = link.call(new Opening("status", new TreeMap<>()), new byte[0], TestCluster.PATIENCE);
+            assertThat(Compressed.unpack(whole))
+                    .asString(StandardCharsets.UTF_8)
+                    .doesNotContain("hazards");
         } finally {
             cluster.deaf.clear();
             cluster.stop("n3");

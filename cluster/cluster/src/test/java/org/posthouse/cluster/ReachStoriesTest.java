@@ -13,6 +13,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Dependence;
 import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
 import org.posthouse.cluster.node.HeartbeatExchange;
@@ -100,6 +101,25 @@ class ReachStoriesTest extends ModelStories {
 
         others.forEach(other -> List.of(heir, third).forEach(survivor -> block(other, survivor, "link")));
         assertThat(survival("vs1").reason()).contains("the cluster would have no majority", "on its link port");
+    }
+
+    @Test
+    void aDeadNodeMayBeGivenUpOnlyWhileTheOthersAreAWorkingMajority() {
+        begin(5, 1);
+        cluster.kill(third);
+        steps(30);
+        assertThat(Dependence.on(cluster.image, cluster.facts(), third)).isEmpty();
+        assertThat(Dependence.on(cluster.image, cluster.facts(), heir)).contains("vs1");
+
+        block(owner, heir, "replication");
+        assertThat(Dependence.on(cluster.image, cluster.facts(), third)).contains("vs1");
+
+        cluster.blocked.clear();
+        cluster.kill(owner);
+        steps(30);
+        assertThat(server("vs1").state()).isEqualTo(GroupState.FAILED);
+        assertThat(Dependence.on(cluster.image, cluster.facts(), third)).containsExactly("vs1");
+        assertThat(Dependence.on(cluster.image, cluster.facts(), owner)).containsExactly("vs1");
     }
 
     @Test

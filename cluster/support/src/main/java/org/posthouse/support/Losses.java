@@ -15,6 +15,7 @@ import org.posthouse.cluster.Quorum;
 /// nowhere to go. Every node is counted as alive but those lost, and every replica as caught up.
 public final class Losses {
     private final ClusterFacts facts;
+    private final Set<List<String>> broken = new HashSet<>(); // paths, as from and to
 
     /// What follows from a loss.
     ///
@@ -31,6 +32,16 @@ public final class Losses {
 
     public Losses(ClusterFacts facts) {
         this.facts = facts;
+    }
+
+    /// Losses as they would be now, and not by the layout alone: nodes that were found not to reach each other make
+    /// no majority together.
+    static Losses asFound(ClusterFacts facts) {
+        Losses losses = new Losses(facts);
+        facts.paths().stream()
+                .filter(path -> !path.linked() || !path.replicationPort().orElse(true))
+                .forEach(path -> losses.broken.add(List.of(path.from(), path.to())));
+        return losses;
     }
 
     /// Names of the nodes on a machine.
@@ -82,8 +93,7 @@ public final class Losses {
 
     private boolean quorum(List<String> lost) {
         List<NodeFacts> voters = facts.nodes().stream().filter(NodeFacts::votes).toList();
-        int living = (int)
-                voters.stream().filter(voter -> !lost.contains(voter.name())).count();
+        int living = together(voters.stream().map(NodeFacts::name).toList(), lost);
         return switch (facts.service().votes()) {
             case NODES -> living >= Quorum.needed(voters.size());
             case NODES_AND_WITNESS -> living + 1 >= Quorum.needed(voters.size() + 1);
@@ -108,10 +118,21 @@ public final class Losses {
         return failed.stream().sorted().toList();
     }
 
-    private static boolean majority(ClusterFacts.ServerFacts server, List<String> lost) {
+    /// How many of these nodes, without those lost, can gather around one of them.
+    private int together(List<String> nodes, List<String> lost) {
+        List<String> living =
+                nodes.stream().filter(node -> !lost.contains(node)).toList();
+        return living.stream()
+                .mapToInt(one -> (int) living.stream()
+                        .filter(other -> !broken.contains(List.of(one, other)) && !broken.contains(List.of(other, one)))
+                        .count())
+                .max()
+                .orElse(0);
+    }
+
+    private boolean majority(ClusterFacts.ServerFacts server, List<String> lost) {
         int replicas = server.replicas().size();
-        int living = (int)
-                server.replicas().stream().filter(node -> !lost.contains(node)).count();
+        int living = together(server.replicas(), lost);
         return replicas == 0 || living >= Quorum.needed(replicas);
     }
 

@@ -32,7 +32,14 @@ public record Report(
             }
         }
         return new Report(
-                facts.name(), now, origin, catalog.version(), level, verdicts, new Losses(facts).text(), facts);
+                facts.name(),
+                now,
+                origin,
+                catalog.version(),
+                level,
+                verdicts,
+                Losses.asFound(facts).text(),
+                facts);
     }
 
     /// Those of this outcome.

@@ -24,6 +24,14 @@ class ReportTest {
     }
 
     @Test
+    void noLossIsSaidToBeSurvivedByNodesThatDoNotReachEachOther() {
+        Sample sample = new Sample();
+        assertThat(ReportText.of(report(sample), "now")).contains("The loss of any one node is survived");
+        sample.paths.add(Sample.path("n2", "n3", true, 0, 300, 0, false));
+        assertThat(ReportText.of(report(sample), "now")).contains("The loss of any one node is not always survived");
+    }
+
+    @Test
     void thePageNeedsNothingElseAndShowsNamesAsText() {
         Sample sample = new Sample();
         sample.node("n1").machine = Optional.of("<script>alert(1)</script>");

@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.operations.client.StatusText;
+import org.posthouse.services.health.Availability;
 import org.posthouse.services.health.Troubles;
 import org.posthouse.services.text.TextTable;
 
@@ -44,6 +47,12 @@ class StatusTextTest {
     private static final String CATCHING_UP =
             REPLICA + "catchUp={\"bytesLeft\": 5000000000000, \"bytesPerSecond\": 100000000, \"secondsLeft\": 50000}";
     private static final String FULL = "/nodes/1/disk={\"trouble\": \"full\", \"freeBytes\": 0, \"since\": ";
+
+    private static final String UNSERVED = "/hazards={\"unserved\": {\"f1\": [\"vs1\"]}}";
+    private static final String CUTS = """
+            /hazards={"cuts": [
+              {"from": "n1", "to": "n3", "service": "replication", "host": "10.0.0.3", "port": 2800},
+              {"from": "n2", "to": "n3", "service": "replication", "host": "10.0.0.3", "port": 2800}]}""";
 
     private static JsonNode status(String... changes) throws IOException {
         JsonNode status = JSON.readTree(WELL);
@@ -127,6 +136,67 @@ class StatusTextTest {
                 .containsOnlyOnce("GB more");
     }
 
+    private static String said(String... changes) throws IOException {
+        return StatusText.of(status(changes), NOW).replaceAll("\\s+", " ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/virtualServers/0/state=\"failed\"",
+                "/virtualServers/0/state=\"pending\"",
+                "/cluster/quorum/held=false",
+                "/frontEnds/0/state=\"down\"",
+                "/frontEnds/0/drained=true",
+                "/frontEnds/0/heard=false",
+                UNSERVED
+            })
+    void nothingReassuresDuringAnOutage(String outage) throws IOException {
+        assertThat(said(outage)).doesNotContain("all is well");
+        assertThat(said(
+                        outage,
+                        "/nodes/0/state=\"down\"",
+                        "/nodes/2/state=\"joining\"",
+                        FULL + "0}",
+                        REPLICA + "role=\"failed\""))
+                .doesNotContain("Users notice nothing", "is survived");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/virtualServers/0/state=\"failed\"",
+                "/cluster/quorum/held=false",
+                "/hazards={\"dependents\": {\"n1\": [\"vs1\"]}}"
+            })
+    void aNodeThatMayBeNeededIsNotGivenUp(String need) throws IOException {
+        assertThat(said(need, "/nodes/0/state=\"down\""))
+                .contains("Bring it back with its disk")
+                .doesNotContain("evict");
+    }
+
+    @Test
+    void aBlockedPortOrACutOffFrontEndIsNotHealthy() throws IOException {
+        assertThat(StatusQuery.well(status())).isTrue();
+        assertThat(StatusQuery.well(status("/frontEnds/0/heard=false", "/frontEnds/0/silentMillis=1500")))
+                .isTrue();
+        for (String change : List.of(CUTS, UNSERVED, "/frontEnds/0/heard=false")) {
+            assertThat(StatusQuery.well(status(change))).as(change).isFalse();
+        }
+        assertThat(Restarts.needed(status(CUTS), "n3")).isEmpty();
+        assertThat(Restarts.needed(status(CUTS, "/nodes/2/duty=\"active\""), "n1"))
+                .contains("n2 cannot reach n3 on its replication port (10.0.0.3:2800)");
+    }
+
+    @Test
+    void onlyAFailedVirtualServerKeepsItsNodeFromBeingEvicted() throws IOException {
+        String needed = "/hazards={\"dependents\": {\"n1\": [\"vs1\"]}}";
+        Availability failed = Availability.of(status(needed, "/virtualServers/0/state=\"failed\""));
+        assertThat(failed.failedWithout("n1")).containsExactly("vs1");
+        assertThat(failed.failedWithout("n2")).isEmpty();
+        assertThat(Availability.of(status(needed)).failedWithout("n1")).isEmpty();
+    }
+
     static Stream<List<String>> troubles() {
         long ago = NOW - TimeUnit.MINUTES.toMillis(124);
         String n1Down = "/nodes/0/state=\"down\"";
@@ -138,6 +208,14 @@ class StatusTextTest {
                 List.of("the next loss is survived too", n1Down),
                 List.of("the next loss may stop vs1", n1Down, unsafe),
                 List.of("posthouse node evict n1", n1Down),
+                List.of(
+                        "may cost the cluster its majority",
+                        n1Down,
+                        "/hazards={\"dependents\": {\"n2\": [\"cluster\"]}}"),
+                List.of("n1, n2 cannot reach n3 on its replication port (10.0.0.3:2800)", CUTS),
+                List.of("Front end f1 runs, but has no link or no route to vs1", UNSERVED),
+                List.of("posthouse front-end resume f1", "/frontEnds/0/drained=true"),
+                List.of("No front end serves", "/frontEnds/0/state=\"down\""),
                 List.of("n1 is down, and written off", "/nodes/0/state=\"lost\""),
                 List.of("n2: disk full, 0 bytes free (since", FULL + ago + "}"),
                 List.of("the node owns nothing any more", FULL + ago + "}"),

@@ -33,6 +33,7 @@ record Forecast(String subject, Tone tone, String text) {
     static Forecast loss(Snapshot cluster, String node) {
         List<String> harm = new ArrayList<>();
         List<String> failovers = new ArrayList<>();
+        List<String> dependents = cluster.hazards().dependentsOf(node);
         for (ServerStatus server : cluster.status().virtualServers()) {
             if (server.state() == GroupState.OFFLINE) {
                 continue;
@@ -41,12 +42,13 @@ record Forecast(String subject, Tone tone, String text) {
                 failovers.add(server.name() + " fails over to " + server.heir() + ".");
             } else if (server.owner().equals(node)) {
                 harm.add(server.name() + " stops: no node is ready to take it over.");
-            } else if (neededForMajority(cluster, server, node)) {
+            } else if (dependents.contains(server.name()) || neededForMajority(cluster, server, node)) {
                 harm.add(server.name() + " stops: too few replicas are left.");
             }
         }
         var quorum = cluster.status().cluster().quorum();
-        if (cluster.node(node).votes() && quorum.alive() == quorum.needed()) {
+        if (dependents.contains(ClusterImage.CLUSTER_GROUP)
+                || (cluster.node(node).votes() && quorum.alive() == quorum.needed())) {
             harm.add("The cluster loses its quorum.");
         }
         Tone tone = harm.isEmpty() ? Tone.GOOD : Tone.BAD;

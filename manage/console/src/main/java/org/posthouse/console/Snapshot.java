@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.admin.Problem;
+import org.posthouse.agent.Hazards;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.agent.StatusReport.FrontEndStatus;
 import org.posthouse.agent.StatusReport.NodeStatus;
 import org.posthouse.agent.StatusReport.ReplicaStatus;
 import org.posthouse.agent.StatusReport.ServerStatus;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.NodeState;
 import org.posthouse.monitoring.Activity;
 
@@ -61,7 +63,19 @@ record Snapshot(ClusterImage image, StatusReport status, List<String> missingFro
         return status.frontEnds().stream()
                 .filter(frontEnd -> frontEnd.state().equals("up") && !frontEnd.drained())
                 .map(FrontEndStatus::name)
+                .filter(this::reachesAnOwner)
                 .toList();
+    }
+
+    private boolean reachesAnOwner(String frontEnd) {
+        List<String> unserved = hazards().unservedBy(frontEnd);
+        return unserved.isEmpty()
+                || status.virtualServers().stream()
+                        .anyMatch(server -> server.state() == GroupState.ONLINE && !unserved.contains(server.name()));
+    }
+
+    Hazards hazards() {
+        return status.hazards().orElse(Hazards.NONE);
     }
 
     long users(ServerStatus server) {

@@ -31,6 +31,14 @@ public record Trouble(String id, Severity severity, String what, long since, Str
         return List.of(MonitoringJson.MAPPER.convertValue(status.get("troubles"), Trouble[].class));
     }
 
+    /// This trouble beside another that users do notice: what it says to reassure is limited to itself.
+    public Trouble duringOutage() {
+        String limited = means.replace("Users notice nothing", "This alone does not affect users")
+                .replaceFirst("^(Mail flows|Mail is delivered)", "This alone stops no mail")
+                .replace(" Other mail flows.", "");
+        return new Trouble(id, severity, what, since, limited, remedy);
+    }
+
     /// The id without what it concerns.
     public String kind() {
         return id.split(":", 2)[0];

@@ -10,6 +10,7 @@ import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaChange;
+import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.node.Seat;
@@ -62,7 +63,7 @@ public record Survival(boolean survives, String reason) {
                 .map(witness ->
                         "its heir " + heir.name() + " lacks what is gone from the log of the witness " + witness)
                 .or(() -> noMajority(connections, server, server.replicas().voters()))
-                .or(() -> noMajority(connections, server, inForce(facts, server)));
+                .or(() -> noMajority(connections, server, inForce(facts, server.name(), server.replicas())));
     }
 
     /// Why these voters would not elect the heir once the owner is lost; empty if they would.
@@ -131,14 +132,14 @@ public record Survival(boolean survives, String reason) {
 
     /// The voters by which its Raft group goes now. The image has those that are wanted: the group follows when it can.
     /// None, while a leader tells none, because what it goes by is not committed.
-    private static List<Replica> inForce(Facts facts, VirtualServer server) {
-        Optional<ReplicaChange> change = server.replicas().change();
+    static List<Replica> inForce(Facts facts, String group, ReplicaSet set) {
+        Optional<ReplicaChange> change = set.change();
         if (change.isEmpty() || change.get().step() == ReplicaChange.Step.FILLING) {
-            return server.replicas().voters();
+            return set.voters();
         }
-        return facts.leader(server.name()).map(Facts.Membership::members).orElse(List.of()).stream()
+        return facts.leader(group).map(Facts.Membership::members).orElse(List.of()).stream()
                 .filter(Seat::votes)
-                .map(seat -> Stream.concat(server.replicas().replicas().stream(), change.get().removed().stream())
+                .map(seat -> Stream.concat(set.replicas().stream(), change.get().removed().stream())
                         .filter(replica -> replica.belongsTo(seat.node(), seat.incarnation()))
                         .findFirst()
                         .orElse(new Replica(seat.node(), seat.incarnation(), Replica.Role.VOTER)))
@@ -175,6 +176,9 @@ public record Survival(boolean survives, String reason) {
         Optional<String> newcomer = ReplicaPlanner.newcomer(image, server);
         if (newcomer.isEmpty()) {
             return "bring " + name + " back, or add a node";
+        }
+        if (!Dependence.on(image, facts, name).isEmpty()) {
+            return "bring " + name + " back";
         }
         String anew = "its replica there is made anew on " + newcomer.get();
         if (gone.get().state() == NodeState.LOST) {

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.posthouse.agent.ClusterClient;
 import org.posthouse.link.Link;
 import org.posthouse.services.text.Reports;
@@ -56,9 +57,19 @@ public record StatusPoll(Optional<ObjectNode> newest, Set<String> late) {
             throw new IOException("interrupted", e);
         }
         return new StatusPoll(
-                reports.values().stream().max(Comparator.comparingLong(report -> report.at("/cluster/imageVersion")
-                        .asLong())),
+                reports.values().stream()
+                        .max(Comparator.comparingLong((ObjectNode report) ->
+                                        report.at("/cluster/imageVersion").asLong())
+                                .thenComparingLong(StatusPoll::heard)),
                 late);
+    }
+
+    /// A node that does not hear another takes it for down; one that hears both can name the blocked port.
+    private static long heard(ObjectNode report) {
+        return Stream.of("nodes", "frontEnds")
+                .flatMap(list -> report.path(list).valueStream())
+                .filter(machine -> StatusQuery.is(machine, "state", "up"))
+                .count();
     }
 
     private static Optional<ObjectNode> ask(Link node, Duration deadline) {

@@ -35,7 +35,7 @@ public final class ReplicaTroubles {
                             replica.at("/divergence/setAside").asText()));
                 }
                 if (replica.path("role").asText().equals("failed") && !beingFilled(server, node)) {
-                    all.add(failed(name, node));
+                    all.add(failed(name, node, Availability.is(server, "failed")));
                 }
             }
         }
@@ -98,14 +98,19 @@ public final class ReplicaTroubles {
                 "Free that much on " + node + " or enlarge its disk. It then continues by itself."));
     }
 
-    private static Trouble failed(String server, String node) {
+    private static Trouble failed(String server, String node, boolean serverFailed) {
         return new Trouble(
                 "replica:" + server + "/" + node,
                 WARNING,
                 "The replica of " + server + " on " + node + " is out of service",
                 0,
-                "Users notice nothing. The next loss may stop " + server + ".",
-                "It is made anew by itself. If it is not within minutes: the log of " + node + ", and its disk.");
+                serverFailed
+                        ? "It cannot be made anew while " + server + " is failed."
+                        : "Users notice nothing. The next loss may stop " + server + ".",
+                serverFailed
+                        ? "Look at the log of " + node + " and at its disk, and delete nothing there."
+                        : "It is made anew by itself. If it is not within minutes: the log of " + node
+                                + ", and its disk.");
     }
 
     private static Trouble diverged(String server, String node, boolean refilling, String setAside) {

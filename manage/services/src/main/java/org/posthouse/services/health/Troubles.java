@@ -28,11 +28,13 @@ public final class Troubles {
     private static final int CRITICAL_DAYS = 7;
 
     private final JsonNode status;
+    private final Availability availability;
     private final long now;
     private final List<Trouble> all = new ArrayList<>();
 
     private Troubles(JsonNode status, long now) {
         this.status = status;
+        this.availability = Availability.of(status);
         this.now = now;
     }
 
@@ -53,7 +55,9 @@ public final class Troubles {
         troubles.providers();
         troubles.certificates();
         troubles.all.addAll(CertificateReport.in(status).troubles(now));
-        return List.copyOf(troubles.all);
+        return troubles.availability.impaired()
+                ? troubles.all.stream().map(Trouble::duringOutage).toList()
+                : List.copyOf(troubles.all);
     }
 
     /// Lists a status' troubles in it.
@@ -79,8 +83,8 @@ public final class Troubles {
 
     private void majority() {
         JsonNode quorum = status.path("cluster").path("quorum");
-        if (quorum.path("held").asBoolean() || quorum.path("voters").asInt() == 0) {
-            return; // Who votes is not recorded yet where everything has just begun, after a recovery too.
+        if (availability.majority()) {
+            return;
         }
         List<JsonNode> away =
                 down().stream().filter(node -> node.path("votes").asBoolean()).toList();
@@ -96,7 +100,8 @@ public final class Troubles {
                         .orElse(0),
                 "What is online is served on. Nothing is taken over, and commands that change something fail.",
                 (away.isEmpty() ? "Look at the network between the nodes." : "Bring " + names(away) + " back.")
-                        + " If a majority is lost for good: 'posthouse cluster recover' on a survivor."));
+                        + " Only if a majority is lost for good: 'posthouse cluster recover' on a survivor, which"
+                        + " loses the mail that it lacks."));
     }
 
     private void providers() {
@@ -220,7 +225,11 @@ public final class Troubles {
             return "posthouse group online " + name;
         }
         if (!missing.isEmpty()) {
-            return "Bring " + names(missing) + " back, with what is on its disk.";
+            return "Bring " + (missing.size() == 1 ? "" : "one of ") + names(missing)
+                    + " back, with what is on its disk.";
+        }
+        if (!availability.hazards().cuts().isEmpty()) {
+            return "First let the nodes reach each other, as said below.";
         }
         return (state.equals("pending") ? "Wait a moment. If it stays so: " : "") + "'posthouse events --about " + name
                 + "' says how it came to that.";
@@ -266,31 +275,16 @@ public final class Troubles {
     }
 
     private void nodes() {
-        List<String> unsafe = new ArrayList<>();
         List<Trouble> noFailover = new ArrayList<>();
         for (JsonNode server : status.path("virtualServers")) {
             if (text(server, "state").equals("online")
-                    && !server.path("survivesOwnerLoss").asBoolean()) {
-                unsafe.add(text(server, "name"));
-                if (!ReplicaTroubles.waitsForSpace(server)) {
-                    noFailover.add(noFailover(server));
-                }
+                    && !server.path("survivesOwnerLoss").asBoolean()
+                    && !ReplicaTroubles.waitsForSpace(server)) {
+                noFailover.add(noFailover(server));
             }
         }
-        String next = unsafe.isEmpty()
-                ? "Users notice nothing, and the next loss is survived too."
-                : "Users notice nothing yet; the next loss may stop " + String.join(", ", unsafe) + ".";
-        for (JsonNode node : down()) {
-            String name = text(node, "name");
-            all.add(new Trouble(
-                    "node-down:" + name,
-                    WARNING,
-                    name + " is down" + (text(node, "state").equals("lost") ? ", and written off" : ""),
-                    node.path("since").asLong(),
-                    next,
-                    "Look at the machine: power, network, disk, and the log of its node. Once it runs it catches up by"
-                            + " itself. If it never will: 'posthouse node evict " + name + "'."));
-        }
+        down().forEach(node -> all.add(DownNodes.trouble(availability, node)));
+        all.addAll(ReachTroubles.ofNodes(availability));
         for (JsonNode node : status.path("nodes")) {
             if (text(node, "state").equals("joining")) {
                 all.add(new Trouble(
@@ -316,20 +310,23 @@ public final class Troubles {
                 <= 1;
     }
 
-    private static Trouble noFailover(JsonNode server) {
+    private Trouble noFailover(JsonNode server) {
         String name = text(server, "name");
         String reason = text(server, "reason");
         List<String> progress = ReplicaTroubles.progress(server);
+        boolean cut = availability.hazards().cuts().stream().anyMatch(one -> reason.contains(one.text()));
         return new Trouble(
                 "no-failover:" + name,
                 WARNING,
                 name + " does not survive the loss of its owner" + (reason.isEmpty() ? "" : ": " + reason),
                 0,
                 "Users notice nothing yet.",
-                progress.isEmpty()
-                        ? "After a change it takes some seconds. If it stays so, there is too little room: add a"
-                                + " node, or 'posthouse group prop " + name + "'."
-                        : "Wait. " + String.join("; ", progress) + ".");
+                cut
+                        ? "Let that connection through."
+                        : progress.isEmpty()
+                                ? "After a change it takes some seconds. If it stays so for lack of room, add a"
+                                        + " node, or see 'posthouse group prop " + name + "'."
+                                : "Wait. " + String.join("; ", progress) + ".");
     }
 
     private void frontEnds() {
@@ -341,17 +338,21 @@ public final class Troubles {
         }
         all.addAll(AccidentTroubles.clonedFrontEnds(status));
         Activity.in(status).missingFrontEnds(status).forEach(name -> frontEndDown(name, 0));
+        all.addAll(ReachTroubles.ofFrontEnds(availability));
     }
 
     private void frontEndDown(String name, long since) {
-        boolean others = each("frontEnds").anyMatch(one -> text(one, "state").equals("up"));
+        boolean others = !availability.noFrontEndServes();
         all.add(new Trouble(
                 "front-end-down:" + name,
                 others ? WARNING : CRITICAL,
                 "Front end " + name + " is down",
                 since,
-                "Its clients were cut; they reach the others, where they know or are led to them.",
-                "Start it: 'posthouse front-end run' on its machine; its log says why it ended."
+                others
+                        ? "Its clients were cut; they reach the others, where they know or are led to them."
+                        : "No front end serves: users cannot connect, and mail for them waits with its senders.",
+                "Start it: 'posthouse front-end run' on its machine. If it runs, it cannot reach the nodes. Its log says"
+                        + " why."
                         + (since > 0 ? "" : " If it is gone for good: 'posthouse front-end evict " + name + "'.")));
     }
 
