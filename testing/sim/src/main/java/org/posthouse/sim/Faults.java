@@ -128,9 +128,7 @@ final class Faults {
         node.kill();
         // Its machine refuses new links: the others know that the process has ended.
         for (SimNode other : world.nodes.values()) {
-            if (other.alive()
-                    && world.network.reaches(other.name, node.name)
-                    && world.network.reaches(node.name, other.name)) {
+            if (other.alive() && world.network.connects(other.name, node.name, Network.Port.LINK)) {
                 other.after(2 + dice(30), () -> other.agent().gone(node.name));
             }
         }
@@ -450,6 +448,13 @@ final class Faults {
     /// From now on nothing is started or called back any more.
     void stopMending() {
         mending = false;
+    }
+
+    /// Undoes [#stopMending], and heals the network.
+    void mendAgain() {
+        mending = true;
+        heal();
+        callBack();
     }
 
     private void callBack() {

@@ -44,6 +44,10 @@ enum Invariant {
     REPLICA_KEPT_WHILE_WANTED,
     /// What is said to survive the loss of its owner has a majority without it, also while votes are being changed.
     SURVIVES_AS_SAID,
+    /// When a node is lost of which `status` said that a virtual server survives this, it takes writes within a bound.
+    LOSS_SURVIVED_AS_SAID,
+    /// After wiping each node that `status` says may be given up, the cluster becomes whole with all its mail.
+    ADVICE_LOSES_NO_MAIL,
     /// Of those who hold or held a shared folder, one may answer for it (P3).
     ONE_HOLDER_AT_A_TIME,
     /// Nothing is answered from an epoch of a shared folder once another holder has begun to go on from it (P3).

@@ -59,6 +59,12 @@ enum Mistake {
     COMMIT_WAITS_FOR_FAR_COPY,
     /// Operators are told of every site that its loss is survived.
     EVERY_SITE_SAID_SURVIVED,
+    /// A replica whose node runs is taken to get entries.
+    SAFE_BY_HEARTBEATS,
+    /// Nodes that get the leader's entries are taken to reach each other.
+    SURVIVORS_ASSUMED_CONNECTED,
+    /// Operators are advised to give up any node that is down.
+    ADVISES_WIPING_ANY_NODE,
     /// The source of a move goes on serving the user.
     MOVES_WITHOUT_FREEZING,
     /// What arrived between the copy and the freeze is not sent.

@@ -2,7 +2,9 @@ package org.posthouse.sim;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -22,6 +24,15 @@ final class Network {
     /// When each link that was ever troubled was so last.
     private final SortedMap<String, Long> troubledUntil = new TreeMap<>();
 
+    /// Connections that a firewall refuses, `from>to PORT`. Answers travel on the connection of their request.
+    private final SortedSet<String> blocked = new TreeSet<>();
+
+    /// What a node listens on.
+    enum Port {
+        LINK,
+        REPLICATION
+    }
+
     Network(World world) {
         this.world = world;
     }
@@ -38,13 +49,28 @@ final class Network {
         troubled.put(link(from, to), false);
     }
 
+    void block(String from, String to, Port port) {
+        blocked.add(link(from, to) + " " + port);
+    }
+
+    boolean blocks(String from, String to, Port port) {
+        return !blocked.isEmpty() && blocked.contains(link(from, to) + " " + port);
+    }
+
+    /// Whether a connection can be made and is answered.
+    boolean connects(String from, String to, Port port) {
+        return reaches(from, to) && reaches(to, from) && !blocks(from, to, port);
+    }
+
     void heal() {
+        blocked.forEach(rule -> troubledUntil.put(rule.substring(0, rule.indexOf(' ')), world.time.now()));
+        blocked.clear();
         troubled.keySet().forEach(link -> troubledUntil.put(link, world.time.now()));
         troubled.clear();
     }
 
     boolean whole() {
-        return troubled.isEmpty();
+        return troubled.isEmpty() && blocked.isEmpty();
     }
 
     boolean reaches(String from, String to) {
@@ -54,7 +80,9 @@ final class Network {
     /// Since when every message has arrived; never if the link is in trouble.
     long wellSince(String from, String to) {
         String link = link(from, to);
-        return troubled.containsKey(link) ? Long.MAX_VALUE : troubledUntil.getOrDefault(link, 0L);
+        return troubled.containsKey(link) || blocks(from, to, Port.LINK)
+                ? Long.MAX_VALUE
+                : troubledUntil.getOrDefault(link, 0L);
     }
 
     /// How long a message takes.
@@ -62,8 +90,15 @@ final class Network {
         return world.random.nextInt(SLOW_ONE_IN) == 0 ? world.random.nextInt(SLOW_MILLIS) : 1 + world.random.nextInt(3);
     }
 
-    /// Has something done on another node, if the message arrives.
+    /// Has something done on another node, if the message arrives over the sender's link.
     void send(SimNode from, String to, Consumer<Agent> arrival) {
+        if (!blocks(from.name, to, Port.LINK)) {
+            carry(from, to, arrival);
+        }
+    }
+
+    /// Has something done on another node, if the message arrives over a connection that stands.
+    void carry(SimNode from, String to, Consumer<Agent> arrival) {
         SimNode target = world.nodes.get(to);
         if (target == null || !target.alive()) {
             return;
@@ -97,7 +132,7 @@ final class Network {
                 to,
                 there -> serve.accept(
                         there,
-                        said -> send(there.node(), from.name, _ -> {
+                        said -> carry(there.node(), from.name, _ -> {
                             if (from.process() == asking) {
                                 first.accept(Optional.of(said));
                             }

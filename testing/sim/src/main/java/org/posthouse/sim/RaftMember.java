@@ -135,7 +135,13 @@ final class RaftMember {
 
     /// Something is sent to a member; what is for an incarnation that is not there is lost.
     void send(Id to, Consumer<RaftMember> message) {
-        world.network.send(node, to.node(), agent -> {
+        if (!world.network.blocks(node.name, to.node(), Network.Port.REPLICATION)) {
+            reply(to, message);
+        }
+    }
+
+    private void reply(Id to, Consumer<RaftMember> message) {
+        world.network.carry(node, to.node(), agent -> {
             RaftMember there = agent.member(group);
             if (there != null && !there.closed && there.self().equals(to)) {
                 message.accept(there);
@@ -227,7 +233,7 @@ final class RaftMember {
 
     private void onVoteRequest(VoteRequest request) {
         if (leading != null && leading.ready() && outdated(request)) {
-            send(request.candidate(), RaftMember::onTakenOut);
+            reply(request.candidate(), RaftMember::onTakenOut);
             return;
         }
         boolean granted = request.pre() ? wouldVote(request) : vote(request);
@@ -235,7 +241,7 @@ final class RaftMember {
             return; // The vote cannot be forced: it is not given.
         }
         long term = disk.term();
-        send(request.candidate(), there -> there.onVote(request, self(), granted, term));
+        reply(request.candidate(), there -> there.onVote(request, self(), granted, term));
     }
 
     /// One that is in no configuration any more, and is behind the one that took it out.
@@ -386,7 +392,7 @@ final class RaftMember {
         boolean own = leading != null && request.term() == disk.term();
         if (request.term() < disk.term() || own) {
             long term = disk.term();
-            send(request.leader(), there -> there.onAppended(self(), term, false, 0, request.sent()));
+            reply(request.leader(), there -> there.onAppended(self(), term, false, 0, request.sent()));
             return;
         }
         if (request.term() > disk.term() || leading != null || ballot != null) {
@@ -403,7 +409,7 @@ final class RaftMember {
         if (request.previous() > disk.last() || disk.termAt(request.previous()) != request.previousTerm()) {
             int hint = Math.min(disk.last(), request.previous() - 1);
             long term = disk.term();
-            send(request.leader(), there -> there.onAppended(self(), term, false, hint, request.sent()));
+            reply(request.leader(), there -> there.onAppended(self(), term, false, hint, request.sent()));
             return;
         }
         take(request);
@@ -495,7 +501,7 @@ final class RaftMember {
     }
 
     private void answer(Append request, long term, int match) {
-        send(request.leader(), there -> there.onAppended(self(), term, true, match, request.sent()));
+        reply(request.leader(), there -> there.onAppended(self(), term, true, match, request.sent()));
     }
 
     private void onAppended(Id from, long term, boolean taken, int index, long sent) {

@@ -24,6 +24,9 @@ final class Run {
     private static final long CALM_MILLIS_MAX = 150_000;
     private static final long QUIET_MILLIS = 8_000;
 
+    /// From this seed on, a cluster without sites or moving users also gets [PortFaults] and a [StatusCheck].
+    static final long FIRST_WITH_PORTS = 500;
+
     private final World world;
 
     /// What came of a seed.
@@ -48,7 +51,8 @@ final class Run {
         World world = new World(seed, size, mistakes, story);
         Optional<RuntimeException> failure = Optional.empty();
         try {
-            new Run(world).play(millis);
+            new Run(world)
+                    .play(millis, seed >= FIRST_WITH_PORTS && size.layout().isEmpty() && !size.moves());
         } catch (RuntimeException e) {
             // Also what the core throws: it must not, whatever happens.
             failure = Optional.of(e);
@@ -59,15 +63,20 @@ final class Run {
         return new Result(seed, size, failure, world.tally, world.time.now(), story);
     }
 
-    private void play(long millis) {
+    private void play(long millis, boolean withPorts) {
         world.nodes.values().forEach(SimNode::start);
         world.clients.begin();
         world.time.runUntil(FORMING_MILLIS);
         world.faults.begin();
+        PortFaults ports = new PortFaults(world);
+        if (withPorts) {
+            ports.begin();
+        }
         if (world.moving) {
             world.moves.begin();
         }
         world.time.runUntil(FORMING_MILLIS + millis);
+        ports.end();
         world.faults.end();
         world.moves.end();
         awaitWhole();
@@ -85,8 +94,22 @@ final class Run {
             SiteCheck.checkFarCopy(world);
             SiteCheck.checkLoss(world);
         }
+        if (withPorts) {
+            checkStatus();
+        }
         world.images.replay();
         world.tally.add("events", world.time.events());
+    }
+
+    private void checkStatus() {
+        new StatusCheck(world).play();
+        world.faults.mendAgain();
+        try {
+            awaitWhole();
+            world.images.newest().virtualServers().values().forEach(this::checkKept);
+        } catch (Violation e) {
+            throw new Violation(Invariant.ADVICE_LOSES_NO_MAIL, "after the advice was followed, " + e.getMessage());
+        }
     }
 
     private void checkKept(VirtualServer server) {

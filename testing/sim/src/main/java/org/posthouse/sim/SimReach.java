@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.node.Reach;
 import org.posthouse.cluster.node.ReachWatch;
 
 /// Gives a node's [ReachWatch] its readings. Followers' answers are those of the modelled Raft; links and greetings
@@ -18,12 +19,8 @@ final class SimReach {
         for (String name : agent.image().nodes().keySet()) {
             SimNode other = node.world.nodes.get(name);
             if (other != node) {
-                boolean answers = other != null
-                        && other.runs()
-                        && node.world.network.reaches(node.name, name)
-                        && node.world.network.reaches(name, node.name);
-                link.put(name, answers);
-                replication.put(name, answers);
+                link.put(name, answers(node, other, Network.Port.LINK));
+                replication.put(name, answers(node, other, Network.Port.REPLICATION));
             }
         }
         SortedMap<String, ReachWatch.Led> led = new TreeMap<>();
@@ -36,6 +33,16 @@ final class SimReach {
                                 membership.committed(), member.leading().followers()));
             }
         });
-        return heartbeat.reaching(Optional.of(watch.look(link, replication, led, node.mono())));
+        Reach reach = watch.look(link, replication, led, node.mono());
+        if (node.world.makes(Mistake.SAFE_BY_HEARTBEATS)) {
+            reach.entries().values().forEach(followers -> followers.putAll(reach.link()));
+        }
+        return heartbeat.reaching(Optional.of(reach));
+    }
+
+    private static boolean answers(SimNode node, SimNode other, Network.Port port) {
+        World world = node.world;
+        boolean assumed = world.makes(Mistake.SAFE_BY_HEARTBEATS) || world.makes(Mistake.SURVIVORS_ASSUMED_CONNECTED);
+        return other != null && other.runs() && (assumed || world.network.connects(node.name, other.name, port));
     }
 }

@@ -134,7 +134,7 @@ final class SiteCheck {
     }
 
     /// Whether the newest owner commits a write in time.
-    private static boolean written(World world, String server, long millis) {
+    static boolean written(World world, String server, long millis) {
         RaftMember owner = world.stores
                 .owner(server)
                 .map(id -> world.nodes.get(id.node()))

@@ -1,0 +1,123 @@
+package org.posthouse.sim;
+
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.GroupState;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.coordinator.Dependence;
+import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.coordinator.Survival;
+
+/// Takes `status` at its word. In a whole cluster some connections are broken and perhaps a node is lost. Then any node
+/// is asked, another is lost, and all that was said to survive this must take writes. The disk of each dead node that
+/// `status` says may be given up is wiped.
+final class StatusCheck {
+    /// What `status` may take to notice a broken connection, and some more.
+    private static final long NOTICED_MILLIS = 6_000;
+
+    /// A takeover in shared mode waits for leases to end.
+    private static final long TAKEN_OVER_MILLIS = 30_000;
+
+    private static final long LOOK_MILLIS = 250;
+
+    private final World world;
+
+    /// What one node would report.
+    private record Status(ClusterImage image, Facts facts) {}
+
+    StatusCheck(World world) {
+        this.world = world;
+    }
+
+    /// Leaves the cluster broken.
+    void play() {
+        world.faults.stopMending();
+        PortFaults ports = new PortFaults(world);
+        for (int faults = world.random.nextInt(3); faults > 0; faults--) {
+            ports.one();
+        }
+        if (world.random.nextInt(3) == 0) {
+            lose(anyRunning());
+        }
+        settleAndFollowAdvice();
+        Status status = ask();
+        SimNode next = anyRunning();
+        List<String> said = status.image().virtualServers().values().stream()
+                .filter(server -> saidToSurvive(status, server, next.name))
+                .map(VirtualServer::name)
+                .toList();
+        lose(next);
+        said.forEach(server -> checkSurvives(server, next));
+        settleAndFollowAdvice();
+    }
+
+    private SimNode anyRunning() {
+        List<SimNode> running =
+                world.nodes.values().stream().filter(SimNode::runs).toList();
+        return running.get(world.random.nextInt(running.size()));
+    }
+
+    private void lose(SimNode node) {
+        world.story.tell(() -> "*** " + node + " loses power, and stays away");
+        node.cutPower();
+    }
+
+    private Status ask() {
+        SimNode node = anyRunning();
+        world.story.tell(() -> "*** " + node + " is asked for the status");
+        Facts facts = node.agent().heartbeats().facts(node.mono());
+        return new Status(Coordinator.seen(node.agent().image(), facts, node.wall()), facts);
+    }
+
+    private static boolean saidToSurvive(Status status, VirtualServer server, String node) {
+        if (server.state() != GroupState.ONLINE) {
+            return false;
+        }
+        List<String> dependents = Dependence.on(status.image(), status.facts(), node);
+        if (server.permission().owner().equals(node)) {
+            return Survival.of(status.image(), status.facts(), server.name()).survives();
+        }
+        // In shared mode the owner needs the coordinator's lease, so nothing is promised beside a broken connection.
+        return server.shared().isEmpty() && !dependents.contains(server.name());
+    }
+
+    private void checkSurvives(String server, SimNode lost) {
+        long end = world.time.now() + TAKEN_OVER_MILLIS;
+        while (!takesWrites(server, lost)) {
+            Violation.unless(
+                    world.time.now() < end,
+                    Invariant.LOSS_SURVIVED_AS_SAID,
+                    server + " was said to survive the loss of " + lost + ", and takes no writes");
+            world.time.runUntil(world.time.now() + LOOK_MILLIS);
+        }
+        world.tally.add("losses survived as said");
+    }
+
+    private boolean takesWrites(String server, SimNode lost) {
+        Optional<SimNode> owner =
+                world.stores.owner(server).map(id -> world.nodes.get(id.node())).filter(node -> node != lost);
+        return world.folders.has(server)
+                ? owner.filter(node -> node.runs() && node.agent().latch(server).isPresent())
+                        .isPresent()
+                : owner.isPresent() && SiteCheck.written(world, server, LOOK_MILLIS);
+    }
+
+    private void settleAndFollowAdvice() {
+        world.time.runUntil(world.time.now() + NOTICED_MILLIS);
+        Status status = ask();
+        for (SimNode node : world.nodes.values()) {
+            if (!node.alive() && status.image().nodes().containsKey(node.name)) {
+                boolean needed = !world.makes(Mistake.ADVISES_WIPING_ANY_NODE)
+                        && !Dependence.on(status.image(), status.facts(), node.name)
+                                .isEmpty();
+                world.tally.add(needed ? "nodes said to be needed" : "nodes wiped as advised");
+                if (!needed) {
+                    world.story.tell(() -> "*** " + node + " is wiped, as advised");
+                    node.wipe();
+                }
+            }
+        }
+    }
+}
