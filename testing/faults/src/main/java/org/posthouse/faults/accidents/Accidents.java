@@ -29,6 +29,9 @@ final class Accidents {
         // Mail flow and catching up
 
         // Ports, links and what status says
+        all.add(new BlockedPort());
+        all.add(new CutOffFrontEnd());
+        all.add(new TwoNodesDead());
 
         // Recoveries
 
