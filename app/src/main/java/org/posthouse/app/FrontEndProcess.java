@@ -13,6 +13,7 @@ import org.posthouse.imap.Sharing;
 import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
+import org.posthouse.link.TrustService;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.services.AccessFile;
 import org.posthouse.services.FrontEndCertificates;
@@ -105,6 +106,7 @@ public final class FrontEndProcess {
         running.complete(started);
         started.rememberNodesIn(setup.folder().resolve(FrontEndSetup.KNOWN_NODES));
         Readings.offer(setup.name(), started.services(), started.incoming());
+        TrustService.ofFrontEnd(started.services(), identity);
         Renewal _ = Renewal.start(identity, setup.authority(), started::nodes);
         return started;
     }

@@ -271,7 +271,7 @@ public final class NodeProcess {
         startScanning(services, mail);
         new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
-        certificates.register(services);
+        certificates.register(services, identity);
         var alerting = AlertChannels.orDirect(egress.dialer());
         var direct = new DirectMail(
                 () -> image().directory(), directory.redirects(), ways(mail), way, alerting, signing::of);

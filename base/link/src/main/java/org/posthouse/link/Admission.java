@@ -105,6 +105,14 @@ public final class Admission implements AutoCloseable {
             Authority authority, PeerIdentity own, String peer, InetSocketAddress at, Decision decision)
             throws IOException {
         PeerIdentity.requirePeerName(peer);
+        if (own.authorities().size() > 1) {
+            throw new IOException("nobody can join while the CA is being replaced: finish that first, with"
+                    + " 'posthouse cluster replace-ca'");
+        }
+        if (!own.authorities().contains(authority.certificate())) {
+            throw new IOException("ca/ here is not the cluster's current CA: 'posthouse cluster operator --from-ca"
+                    + " DIR' replaces it with a copy of that");
+        }
         SSLServerSocket door =
                 (SSLServerSocket) own.context().getServerSocketFactory().createServerSocket();
         try {

@@ -10,6 +10,7 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -41,7 +43,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 import org.posthouse.wire.Pem;
 
-/// A cluster's own certificate authority: made once, before any process of the cluster starts, and kept outside
+/// A cluster's own certificate authority: made before any process of the cluster starts, and kept outside
 /// the folders of the nodes (docs/design/membership.md#trust).
 ///
 /// Its folder holds `ca.pem`, the certificate that everybody trusts, and `ca.key`, which only whoever issues
@@ -57,7 +59,10 @@ public final class Authority {
     /// The authority's key in its folder.
     public static final String KEY_FILE = "ca.key";
 
-    /// How long an authority is valid: its end would be the cluster's end.
+    /// The certificates of the authorities that it has replaced, if any, in its folder.
+    static final String REPLACED_FILE = "replaced.pem";
+
+    /// How long an authority is valid. It has to be replaced before its end ([AuthorityReplacement]).
     public static final Duration VALIDITY = Duration.ofDays(3650);
 
     /// How long an issued certificate is valid, unless said otherwise.
@@ -145,18 +150,53 @@ public final class Authority {
         return Files.exists(folder.resolve(CERTIFICATE_FILE)) && Files.exists(folder.resolve(KEY_FILE));
     }
 
-    /// Copies one to another folder.
+    /// The authorities that the one in a folder has replaced.
+    static List<X509Certificate> replaced(Path folder) throws IOException {
+        Path file = folder.resolve(REPLACED_FILE);
+        return Files.exists(file) ? Pem.certificates(file) : List.of();
+    }
+
+    /// The SHA-256 of an authority's certificate, in hexadecimal.
+    public static String fingerprint(X509Certificate authority) {
+        return HexFormat.of().formatHex(JoinToken.fingerprint(authority));
+    }
+
+    /// Refuses an outdated copy of the cluster's authority.
+    ///
+    /// @param tls a folder of [PeerIdentity]'s files, which may be missing
+    /// @throws IOException if that trusts an authority of the same name which is neither this nor one it has
+    // replaced
+    public static void requireCurrent(Path folder, Path tls) throws IOException {
+        if (Files.exists(tls.resolve(PeerIdentity.TRUST_FILE))) {
+            X509Certificate given = open(folder).certificate();
+            X509Certificate trusted = new TlsFolder(tls).trusted().getFirst();
+            if (trusted.getSubjectX500Principal().equals(given.getSubjectX500Principal())
+                    && !trusted.equals(given)
+                    && !replaced(folder).contains(trusted)) {
+                throw new IOException(folder + " holds another authority than the one trusted in " + tls
+                        + ": use a copy of the cluster's current ca/");
+            }
+        }
+    }
+
+    /// Copies one to another folder, over any that it has replaced.
     ///
     /// @throws IOException if that holds another one
     public static void copy(Path from, Path to) throws IOException {
         X509Certificate copied = open(from).certificate();
-        if (Files.exists(to.resolve(CERTIFICATE_FILE))
-                && !copied.equals(Pem.certificates(to.resolve(CERTIFICATE_FILE)).getFirst())) {
+        X509Certificate there = Files.exists(to.resolve(CERTIFICATE_FILE))
+                ? Pem.certificates(to.resolve(CERTIFICATE_FILE)).getFirst()
+                : copied;
+        List<X509Certificate> replaced = replaced(from);
+        if (!copied.equals(there) && !replaced.contains(there)) {
             throw new IOException(to + " holds another authority than " + from + ": move it away");
         }
-        if (!exists(to)) {
+        if (!exists(to) || !copied.equals(there)) {
             Pem.write(to.resolve(KEY_FILE), Pem.text(open(from).key));
             Pem.write(to.resolve(CERTIFICATE_FILE), Pem.text(List.of(copied)));
+        }
+        if (!replaced.equals(replaced(to)) && !replaced.isEmpty()) {
+            Pem.write(to.resolve(REPLACED_FILE), Pem.text(replaced));
         }
     }
 
@@ -211,22 +251,33 @@ public final class Authority {
     ///
     /// @throws IOException if it is none that this authority has issued
     List<X509Certificate> renewed(X509Certificate before) throws IOException {
+        return reissued(before, List.of(certificate));
+    }
+
+    /// Issues a certificate for the key and names of another.
+    ///
+    /// @throws IOException if none of these authorities has issued that
+    List<X509Certificate> reissued(X509Certificate before, List<X509Certificate> issuers) throws IOException {
         try {
             if (before.getBasicConstraints() >= 0) {
                 throw new IOException("that is the certificate of an authority");
             }
-            before.verify(certificate.getPublicKey());
+            X509Certificate issuer = Trust.issuer(before, issuers)
+                    .orElseThrow(() -> new SignatureException("it is from another authority"));
             X509CertificateHolder holder = new JcaX509CertificateHolder(before);
-            Instant end = Collections.max(List.of(end(), before.getNotAfter().toInstant()));
+            Instant end = issuer.equals(certificate)
+                    ? Collections.max(List.of(end(), before.getNotAfter().toInstant()))
+                    : end();
             X509v3CertificateBuilder builder =
-                    builder(holder.getIssuer(), holder.getSubject(), before.getPublicKey(), start(), end);
-            for (ASN1ObjectIdentifier each : List.of(
-                    Extension.basicConstraints,
-                    Extension.keyUsage,
-                    Extension.extendedKeyUsage,
-                    Extension.authorityKeyIdentifier)) {
+                    builder(name(), holder.getSubject(), before.getPublicKey(), start(), end);
+            for (ASN1ObjectIdentifier each :
+                    List.of(Extension.basicConstraints, Extension.keyUsage, Extension.extendedKeyUsage)) {
                 builder.addExtension(holder.getExtension(each));
             }
+            builder.addExtension(
+                    Extension.authorityKeyIdentifier,
+                    false,
+                    new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(certificate));
             builder.addExtension(Extension.subjectAlternativeName, false, names(before, holder));
             return List.of(sign(builder, key), certificate);
         } catch (GeneralSecurityException | OperatorCreationException e) {
@@ -253,11 +304,9 @@ public final class Authority {
     private List<X509Certificate> chain(
             String commonName, GeneralNames names, KeyPurposeId[] purposes, PublicKey publicKey) throws IOException {
         try {
-            X500Name issuer =
-                    X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
             X500Name subject =
                     new X500NameBuilder().addRDN(BCStyle.CN, commonName).build();
-            X509v3CertificateBuilder builder = builder(issuer, subject, publicKey, start(), end());
+            X509v3CertificateBuilder builder = builder(name(), subject, publicKey, start(), end());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
@@ -269,6 +318,10 @@ public final class Authority {
         } catch (GeneralSecurityException | OperatorCreationException e) {
             throw new IOException("cannot issue a certificate for '" + commonName + "': " + e.getMessage(), e);
         }
+    }
+
+    private X500Name name() {
+        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     }
 
     /// The key first: a certificate file without its key would look complete to whoever checks for it.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -121,7 +122,7 @@ public final class Links implements AutoCloseable {
         return accepting.stream().sorted().toList();
     }
 
-    /// What peers have said that refuse the certificate of this process.
+    /// What peers have said that refuse the certificate of this process, and why it refuses theirs.
     public List<String> refusals() {
         return List.copyOf(refusals.values());
     }
@@ -307,7 +308,7 @@ public final class Links implements AutoCloseable {
                         failures.clear();
                     } catch (IOException e) {
                         String failure = String.valueOf(e.getMessage());
-                        if (e instanceof RemoteException) {
+                        if (e instanceof RemoteException || e.getCause() instanceof CertificateException) {
                             refusals.put(peer, failure);
                         }
                         if (address.equals(lostAt) && e instanceof ConnectException && failure.contains(REFUSED)) {

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -32,7 +33,7 @@ public final class PeerIdentity {
     /// The certificate, then that of the authority.
     public static final String CHAIN_FILE = "peer.pem";
 
-    /// The certificate of the authority, which is the only one trusted.
+    /// The certificate of the authority, which is the only one trusted. While it is replaced, that of the next follows.
     public static final String TRUST_FILE = "ca.pem";
 
     /// What stands before a peer's name in the URI of its certificate's subject alternative name.
@@ -54,6 +55,7 @@ public final class PeerIdentity {
     private final Trust trust;
     private final SSLContext context;
     private final Revocation revocation = new Revocation();
+    private final ReentrantLock changing = new ReentrantLock();
     private volatile X509Certificate own;
 
     private PeerIdentity(
@@ -119,10 +121,40 @@ public final class PeerIdentity {
         return own;
     }
 
-    /// Shows a renewed certificate from the next handshake on.
-    void show(List<X509Certificate> chain) throws IOException {
+    /// The trusted authorities, the newest last. There are several only while one is being replaced.
+    public List<X509Certificate> authorities() {
+        return trust.authorities();
+    }
+
+    /// Held while the certificate or the trusted authorities change.
+    ReentrantLock changing() {
+        return changing;
+    }
+
+    /// Stores a renewed certificate and shows it from the next handshake on, unless `before` was replaced meanwhile.
+    void renew(X509Certificate before, List<X509Certificate> chain) throws IOException {
+        changing.lock();
         try {
-            Pem.write(folder.resolve(CHAIN_FILE), Pem.text(chain));
+            if (own.equals(before)) {
+                Pem.write(folder.resolve(CHAIN_FILE), Pem.text(chain));
+                show(chain);
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /// Reads the certificate and the trusted authorities again. Wants [#changing] held.
+    void reload() throws IOException {
+        List<X509Certificate> before = trust.authorities();
+        List<X509Certificate> now = Pem.certificates(folder.resolve(TRUST_FILE));
+        trust.authorities(now);
+        show(Pem.certificates(folder.resolve(CHAIN_FILE)));
+        revocation.drop(before.stream().filter(each -> !now.contains(each)).toList());
+    }
+
+    private void show(List<X509Certificate> chain) throws IOException {
+        try {
             key.show(chain);
             own = chain.getFirst();
             // A resumed session would go on with the certificate that it began with.

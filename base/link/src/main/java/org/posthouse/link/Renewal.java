@@ -34,6 +34,7 @@ public final class Renewal implements AutoCloseable {
 
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration DROP_EVERY = Duration.ofSeconds(2);
     private static final int LOOKS_MIN = 50; // in the life of a certificate
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
@@ -71,7 +72,9 @@ public final class Renewal implements AutoCloseable {
         }
     }
 
-    /// Before a process loads its certificates: renews those that have ended, if the authority's key is here.
+    /// Before a process loads its certificates: if the authority's key is here, renews those that have ended and
+    /// reissues those of an authority that it has replaced.
+    ///
     /// It goes by the wall clock, doubted or not: a machine that was off for a year has no other way to its peers.
     ///
     /// @param folder of [PeerIdentity]'s files
@@ -79,6 +82,9 @@ public final class Renewal implements AutoCloseable {
         Path own = folder.resolve(PeerIdentity.CHAIN_FILE);
         if (!Files.exists(own) || !Authority.exists(authority)) {
             return;
+        }
+        if (new TlsFolder(folder).adopt(authority)) {
+            LOG.info("The CA was replaced; the certificates in {} are now from the one in {}.", folder, authority);
         }
         X509Certificate before = Pem.certificates(own).getFirst();
         if (before.getNotAfter().toInstant().isBefore(Instant.now())) {
@@ -113,6 +119,9 @@ public final class Renewal implements AutoCloseable {
     }
 
     private Duration pause() {
+        if (TrustService.awaitsDrop(identity)) {
+            return DROP_EVERY;
+        }
         Duration often = life(identity.shown()).abs().dividedBy(LOOKS_MIN);
         return often.compareTo(LOOK_EVERY) < 0 ? often : LOOK_EVERY;
     }
@@ -142,8 +151,12 @@ public final class Renewal implements AutoCloseable {
 
     /// @throws IOException if one is due and cannot be renewed
     void look() throws IOException {
-        if (due(identity.shown())) {
-            identity.show(renewed(identity.shown()));
+        if (TrustService.awaitsDrop(identity)) {
+            TrustService.catchUp(identity, peers.get());
+        }
+        X509Certificate own = identity.shown();
+        if (due(own)) {
+            identity.renew(own, renewed(own));
             LOG.info(
                     "The certificate of {} was renewed, valid until {}.",
                     identity.name(),

@@ -56,7 +56,8 @@ final class Trust extends X509ExtendedTrustManager {
         X509Certificate shown = chain[0];
         if (issuer(shown, authorities).isEmpty()) {
             throw new CertificateException("the peer's certificate is not from the CA that is trusted here: it belongs"
-                    + " to another cluster, or one of the two machines missed 'posthouse cluster replace-ca'");
+                    + " to another cluster, or one of the two machines missed 'posthouse cluster replace-ca'"
+                    + " and needs a copy of the new ca/");
         }
         if (expired(shown)) {
             throw new CertificateException("the certificate of " + shown.getSubjectX500Principal() + " expired at "

@@ -11,6 +11,9 @@
 /// nothing but time, and who is refused gets none. The price: while no node has `ca/`, nobody renews; there are four
 /// months to notice, `status` counts them, and `ca/` heals also what has ended.
 ///
+/// [AuthorityReplacement] replaces the authority while the cluster runs. Its folder then also holds `replaced.pem`,
+/// the certificates of the earlier ones, and `issued` and `listed`, which record who was carried over.
+///
 /// Promises: a peer's name is what its certificate says, and a kind of service is used by the peers that may use
 /// it. A slow reader of one stream stops its writer and nobody else. A sign of life never waits behind bulk. A
 /// silent peer is given up after two seconds; a pause of this process is not taken for silence of the others.

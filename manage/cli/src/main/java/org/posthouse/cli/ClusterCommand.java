@@ -106,6 +106,17 @@ final class ClusterCommand extends OperatorCommand {
     }
 
     @Command(
+            name = "replace-ca",
+            mixinStandardHelpOptions = true,
+            description = "Replace the cluster's CA while mail flows: before it expires, or after its key was lost or"
+                    + " stolen. Repeat the command to resume it.",
+            exitCodeListHeading = "Exit status:%n",
+            exitCodeList = {"0:replaced", "1:refused", "3:not finished: a machine or a confirmation is missing"})
+    int replaceAuthority(@Mixin DirOption dir, @Mixin ReplacingAuthority replacing) throws IOException {
+        return replacing.run(dir.open(), this::say);
+    }
+
+    @Command(
             name = "recover",
             mixinStandardHelpOptions = true,
             description = "Continue with one stopped node after the majority is permanently lost. Without --yes, only"

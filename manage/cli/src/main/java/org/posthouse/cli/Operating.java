@@ -40,6 +40,7 @@ record Operating(Machine machine) {
         if (known.isEmpty() && at.isEmpty()) {
             throw new IOException("no node addresses found in " + machine.dir() + ": specify one with --node HOST");
         }
+        Authority.requireCurrent(from, machine.dir().resolve("operator/tls"));
         OwnFolder.make(machine.dir());
         if (keep) {
             Authority.copy(from, machine.authority());

@@ -1,5 +1,6 @@
 package org.posthouse.services;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,13 +30,20 @@ import org.posthouse.support.Rule;
 /// 1970.
 ///
 /// @param acme empty while it is off
-
-public record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatus> acme) {
+/// @param authorities the cluster's own CA and, while it is being replaced, the next one
+public record CertificateReport(
+        List<ShownCertificate> ports,
+        Optional<AcmeStatus> acme,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AuthorityStatus> authorities) {
     public static final String KIND = "certificates";
-    static final CertificateReport NONE = new CertificateReport(List.of(), Optional.empty());
+    static final CertificateReport NONE = new CertificateReport(List.of(), Optional.empty(), List.of());
 
     private static final long DELIVERY_MILLIS = 60_000;
     private static final long WARNING_MILLIS_MAX = Duration.ofDays(30).toMillis();
+
+    public CertificateReport {
+        authorities = authorities == null ? List.of() : authorities; // from a node of an earlier release
+    }
 
     /// @param names that are requested
     /// @param nextTlsa the record of the key that comes next
@@ -82,7 +90,12 @@ public record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatu
                                 acme.order().isPresent(),
                                 current,
                                 acme.nextKey().map(KeyChoice::tlsa),
-                                failures)));
+                                failures)),
+                List.of());
+    }
+
+    public CertificateReport trusting(List<AuthorityStatus> trusted) {
+        return new CertificateReport(ports, acme, trusted);
     }
 
     public static CertificateReport in(JsonNode status) {
@@ -124,7 +137,7 @@ public record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatu
         Map<String, Set<String>> owners = new TreeMap<>();
         ports.forEach(port -> fault(port, now).ifPresent(fault -> owners.computeIfAbsent(fault, _ -> new TreeSet<>())
                 .add(port.owner())));
-        List<Trouble> all = new ArrayList<>();
+        List<Trouble> all = new ArrayList<>(AuthorityStatus.troubles(authorities, now));
         String means = "Mail programs refuse a certificate that has expired or lacks their server's name.";
         String remedy = acme.isPresent()
                 ? "See 'posthouse certificate show', and that machine's log."
@@ -213,10 +226,11 @@ public record CertificateReport(List<ShownCertificate> ports, Optional<AcmeStatu
         failures()
                 .forEach(failure ->
                         lines.add(failure.text() + "\n  Next try: " + time(Math.max(now, failure.nextTry()))));
+        authorities.forEach(each -> lines.add("Cluster CA: until " + time(each.ends()) + ", " + each.fingerprint()));
         return String.join("\n", lines) + (ports.isEmpty() ? "" : "\n\n" + table());
     }
 
-    private static String time(long millis) {
+    static String time(long millis) {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT)
                 .format(Instant.ofEpochMilli(millis).atOffset(ZoneOffset.UTC));
     }

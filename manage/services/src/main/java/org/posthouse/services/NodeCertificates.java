@@ -2,12 +2,14 @@ package org.posthouse.services;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.agent.FrontEndExit;
@@ -34,6 +36,8 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.TrustService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.services.flow.HostDialer;
 import org.posthouse.services.flow.OutgoingWay;
@@ -64,6 +68,8 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
     private final Distributor distributor;
     private final PortTable table = new PortTable(TrustedClock.system());
 
+    private volatile Supplier<List<X509Certificate>> authorities = List::of;
+
     public NodeCertificates(
             NodeSetup setup, NodeAgent agent, Secrets secrets, OutgoingWay way, Dialer dialer, TlsIdentity tls) {
         this.tls = tls;
@@ -76,7 +82,9 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
         this.distributor = new Distributor(this, this, setup.tls(), TrustedClock.system());
     }
 
-    public void register(LinkServices services) {
+    public void register(LinkServices services, PeerIdentity identity) {
+        authorities = identity::authorities;
+        TrustService.ofNode(services, identity, setup.authority(), this::frontEnds);
         services.register(PortTable.KIND, LinkServices::nodesAndFrontEnds, table);
         services.registerVital(CertificateReport.KIND, LinkServices::nodesAndOperators, this);
         agent.testCertificatesBy(this::checks);
@@ -126,7 +134,7 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
     }
 
     public CertificateReport report() {
-        return CertificateReport.of(acme(), table.all());
+        return CertificateReport.of(acme(), table.all()).trusting(AuthorityStatus.of(authorities.get()));
     }
 
     private List<MailCheck> checks() {

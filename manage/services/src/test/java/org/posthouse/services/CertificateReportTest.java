@@ -56,4 +56,22 @@ class CertificateReportTest {
                                 + "{owner=\"f1\",service=\"smtp\",port=\"25\"} 3888000",
                         "posthouse_acme_failures 2");
     }
+
+    @Test
+    void theEndOfTheClustersAuthorityIsShownAndWarnedOfAYearAhead() {
+        long day = 86_400_000;
+        AuthorityStatus authority = new AuthorityStatus("ab12", 400 * day);
+        CertificateReport none = CertificateReport.of(Acme.NONE, List.of());
+        assertThat(Reports.JSON.<JsonNode>valueToTree(none).has("authorities")).isFalse();
+        JsonNode status = Reports.JSON.valueToTree(Map.of("certificates", none.trusting(List.of(authority))));
+        assertThat(status.at("/certificates/authorities/0/ends").asLong()).isEqualTo(400 * day);
+        CertificateReport report = CertificateReport.in(status);
+        assertThat(report.text(0)).contains("Cluster CA: until 1971-02-05 00:00 UTC, ab12");
+        assertThat(report.troubles(0)).isEmpty();
+        assertThat(report.troubles(40 * day)).extracting(Trouble::severity).containsExactly(Trouble.Severity.WARNING);
+        assertThat(report.troubles(380 * day)).extracting(Trouble::severity).containsExactly(Trouble.Severity.CRITICAL);
+        assertThat(none.trusting(List.of(authority, authority)).troubles(0))
+                .extracting(Trouble::what)
+                .containsExactly("The replacement of the cluster's CA is not finished");
+    }
 }

@@ -362,6 +362,11 @@ public final class ClusterControl implements AutoCloseable {
         return identity.name();
     }
 
+    /// The key and certificate of who gives the commands.
+    public PeerIdentity identity() {
+        return identity;
+    }
+
     /// Whether that is a restricted operator.
     public boolean restricted() {
         return !LinkServices.nodesAndFullOperators(operator());

@@ -95,7 +95,7 @@ public final class Certified {
                     .toList();
         }
         for (Path file : records) {
-            Report report = read(file, installation.operatorTls().resolve(PeerIdentity.TRUST_FILE));
+            Report report = read(file, installation.operatorTls());
             catalog = catalog.with(report.facts(), file.getFileName().toString());
         }
         return catalog;
@@ -103,15 +103,22 @@ public final class Certified {
 
     /// Reads a record and checks who signed it.
     ///
-    /// @param authority file with the certificate of the cluster's authority
-    static Report read(Path file, Path authority) throws IOException {
+    /// @param tls the operator's folder of certificates
+    static Report read(Path file, Path tls) throws IOException {
         Signed signed = Reports.JSON.readValue(file.toFile(), Signed.class);
         byte[] json = signed.report().getBytes(StandardCharsets.UTF_8);
         try {
             X509Certificate signer = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(
                             new ByteArrayInputStream(Base64.getDecoder().decode(signed.certificate())));
-            signer.verify(Pem.certificates(authority).getFirst().getPublicKey());
+            // The operator's own key outlasts a replacement of the authority.
+            X509Certificate own =
+                    Pem.certificates(tls.resolve(PeerIdentity.CHAIN_FILE)).getFirst();
+            if (!signer.getPublicKey().equals(own.getPublicKey())) {
+                signer.verify(Pem.certificates(tls.resolve(PeerIdentity.TRUST_FILE))
+                        .getFirst()
+                        .getPublicKey());
+            }
             Signature signature = Signature.getInstance(ALGORITHM);
             signature.initVerify(signer.getPublicKey());
             signature.update(json);

@@ -12,6 +12,8 @@ final class Accidents {
         // Addresses and names
 
         // Certificates and the CA
+        all.add(new BootInTheFuture());
+        all.add(new StolenAuthority());
 
         // Clocks
         all.add(new WrongClock());

@@ -1,0 +1,97 @@
+package org.posthouse.link;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.posthouse.wire.Pem;
+import org.posthouse.wire.TlsIdentity;
+
+/// The changes that a replacement of the authority makes in the folder of a [PeerIdentity]. Each can be repeated, and
+/// none leaves a folder that does not trust its own certificate.
+record TlsFolder(Path folder) {
+
+    /// The trusted authorities, the newest last.
+    List<X509Certificate> trusted() throws IOException {
+        return Pem.certificates(folder.resolve(PeerIdentity.TRUST_FILE));
+    }
+
+    /// The certificate for peers.
+    X509Certificate own() throws IOException {
+        return Pem.certificates(folder.resolve(PeerIdentity.CHAIN_FILE)).getFirst();
+    }
+
+    /// The certificate for peers and, if one of these authorities issued it, that for mail clients.
+    List<X509Certificate> certificates(List<X509Certificate> issuers) throws IOException {
+        List<X509Certificate> all = new ArrayList<>(List.of(own()));
+        Path server = folder.resolve(TlsIdentity.SERVER_CHAIN_FILE);
+        if (Files.exists(server)) {
+            X509Certificate shown = Pem.certificates(server).getFirst();
+            Trust.issuer(shown, issuers).ifPresent(_ -> all.add(shown));
+        }
+        return all;
+    }
+
+    void trustAlso(X509Certificate authority) throws IOException {
+        List<X509Certificate> trusted = new ArrayList<>(trusted());
+        trusted.remove(authority);
+        trusted.add(authority);
+        Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(trusted));
+    }
+
+    /// Replaces a certificate by another for the same key.
+    void install(X509Certificate certificate) throws IOException {
+        X509Certificate issuer = Trust.issuer(certificate, trusted())
+                .orElseThrow(() -> new IOException("the new certificate's CA is not trusted in " + folder));
+        if (Trust.expired(certificate)
+                || Instant.now().isBefore(certificate.getNotBefore().toInstant())) {
+            throw new IOException("the new certificate is not valid now: check the clocks of both machines");
+        }
+        Path file = folder.resolve(
+                PeerIdentity.peerName(certificate).isPresent()
+                        ? PeerIdentity.CHAIN_FILE
+                        : TlsIdentity.SERVER_CHAIN_FILE);
+        if (!KeyHolder.of(certificate)
+                .equals(KeyHolder.of(Pem.certificates(file).getFirst()))) {
+            throw new IOException("the new certificate has another name or key than " + file);
+        }
+        Pem.write(file, Pem.text(List.of(certificate, issuer)));
+    }
+
+    void trustOnly(X509Certificate authority) throws IOException {
+        if (!Trust.signed(authority, own())) {
+            throw new IOException("the certificate in " + folder + " is not from the new CA yet");
+        }
+        Pem.write(folder.resolve(PeerIdentity.TRUST_FILE), Pem.text(List.of(authority)));
+    }
+
+    /// Makes all the changes at once, if the authority in a folder has replaced one that is trusted here.
+    ///
+    /// @return whether it has
+    boolean adopt(Path authority) throws IOException {
+        List<X509Certificate> replaced = Authority.replaced(authority);
+        if (replaced.isEmpty()) {
+            return false;
+        }
+        Authority successor = Authority.open(authority);
+        if (!Trust.signed(successor.certificate(), own())
+                && Trust.issuer(own(), replaced).isEmpty()) {
+            return false; // It has been replaced in turn.
+        }
+        List<X509Certificate> outdated = certificates(replaced).stream()
+                .filter(each -> Trust.issuer(each, replaced).isPresent())
+                .toList();
+        if (outdated.isEmpty() && trusted().stream().noneMatch(replaced::contains)) {
+            return false;
+        }
+        trustAlso(successor.certificate());
+        for (X509Certificate each : outdated) {
+            install(successor.reissued(each, replaced).getFirst());
+        }
+        trustOnly(successor.certificate());
+        return true;
+    }
+}
