@@ -23,6 +23,10 @@ final class HostedServers {
         this.types = types;
     }
 
+    String node() {
+        return around.node();
+    }
+
     Collection<HostedServer> all() {
         return servers.values();
     }

@@ -259,6 +259,7 @@ public final class NodeAgent implements AutoCloseable {
         checks.start();
         validation.start();
         RemovedMail removed = new RemovedMail(servers, cluster);
+        RecoveredMail recovered = new RecoveredMail(servers, cluster, links, settings.services());
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
                     servers.all().forEach(hosted -> {
@@ -266,6 +267,7 @@ public final class NodeAgent implements AutoCloseable {
                         hosted.cover(image(), heartbeats.peers());
                     });
                     removed.tick(image());
+                    recovered.tick(image());
                     farCopies.observe(
                             image(), heartbeats.facts(), TrustedClock.system().millis());
                     farCopies.save(TrustedClock.system().millis());

@@ -173,6 +173,7 @@ public final class GroupNames {
             // Where nodes give these, they name no virtual server.
             case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
             case PublicAddressCommand _, SetSite _, UserImportCommand _, UpdateRegistry _ -> command;
+            case MailMoveCommand.SettleMoves c -> c.renamed(this::name);
             case MailMoveCommand _ -> command; // A node names a move by its key.
             case ScanCommand.AddScanRule _, ScanCommand.RemoveScanRule _, ScanCommand.ReportEngine _ -> command;
             // An LDAP entry names its virtual server as operators do.

@@ -25,6 +25,8 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.moves.MailMoves;
+import org.posthouse.cluster.recovery.CopyRepair;
+import org.posthouse.cluster.recovery.RecoveredGroups;
 
 /// Puts a saved image's configuration into the running cluster.
 record ConfigurationRestore(BackupHost host, ClusterImage saved, ResultDraft report) {
@@ -35,7 +37,7 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, ResultDraft rep
 
     /// A cluster restored for a test must not write to the original's backup, and ended sessions stay ended.
     private static final Set<String> LEFT_OUT =
-            Set.of(BackupStatus.TABLE, "user.sessions", "user.unconfirmed", LegalHolds.ENDS, MailMoves.TABLE);
+            Set.of(BackupStatus.TABLE, "user.sessions", "user.unconfirmed", LegalHolds.ENDS, MailMoves.TABLE, RecoveredGroups.TABLE, CopyRepair.TABLE);
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(

@@ -239,8 +239,7 @@ public sealed interface Event {
     record FeatureLevelRaised(int level) implements Event {}
 
     /// An operator gave up a majority that is lost for good: one node goes on alone, as a new cluster with the old
-    /// one's virtual servers and directory. Written by [ClusterRecovery] while that node was stopped, as the last
-    /// event of a change.
+    /// one's virtual servers and directory. Written by [ClusterRecovery] while that node was stopped.
     ///
     /// @param id of the new cluster: nothing of the old one's is understood by it
     /// @param incarnation under which the node takes part in the cluster group

@@ -2,9 +2,13 @@ package org.posthouse.cluster.change;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.moves.MailMove;
+import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.moves.MoveDecisions;
 import org.posthouse.cluster.moves.MoveSteps;
 
@@ -38,11 +42,28 @@ public sealed interface MailMoveCommand extends Command.Family {
             List<DirectoryImage.Alias> aliases)
             implements MailMoveCommand {}
 
+    /// Records what a node has found in the stores after a recovery. From feature level 23 on.
+    ///
+    /// @param homes virtual servers by the stored names of users
+    /// @param aliases addresses of public folders as they are to be
+    /// @param writes ended moves, and repairs
+    record SettleMoves(
+            SortedMap<String, String> homes, List<DirectoryImage.Alias> aliases, List<UpdateRegistry.Write> writes)
+            implements MailMoveCommand {
+
+        /// With other names for virtual servers.
+        public SettleMoves renamed(UnaryOperator<String> by) {
+            SortedMap<String, String> renamed = new TreeMap<>(homes);
+            renamed.replaceAll((_, server) -> by.apply(server));
+            return new SettleMoves(renamed, aliases, MailMoves.renamed(new RegistryUpdated(writes, ""), by).writes());
+        }
+    }
+
     @Override
     default Origin givenBy() {
         return switch (this) {
             case MoveUsers _, MoveFolder _, CancelMove _, ForceMove _ -> Origin.OPERATOR;
-            case AdvanceMove _ -> Origin.NODE;
+            case AdvanceMove _, SettleMoves _ -> Origin.NODE;
         };
     }
 
@@ -54,6 +75,7 @@ public sealed interface MailMoveCommand extends Command.Family {
             case CancelMove c -> MoveDecisions.cancel(image, c);
             case ForceMove c -> MoveDecisions.force(image, c);
             case AdvanceMove c -> MoveDecisions.advance(image, c);
+            case SettleMoves c -> MoveDecisions.settle(image, c);
         };
     }
 }

@@ -72,7 +72,7 @@ public final class RestrictedRole {
             case PublicAddressCommand.MovePublicAddress _, PublicAddressCommand.SetPublicAddressProperty _ -> allowed;
             case ScanCommand.AddScanRule _, ScanCommand.RemoveScanRule _, ScanCommand.ReportEngine _ -> allowed;
             case MailMoveCommand.MoveUsers _, MailMoveCommand.MoveFolder _, MailMoveCommand.CancelMove _ -> allowed;
-            case MailMoveCommand.ForceMove _, MailMoveCommand.AdvanceMove _ -> allowed;
+            case MailMoveCommand.ForceMove _, MailMoveCommand.AdvanceMove _, MailMoveCommand.SettleMoves _ -> allowed;
             case UserImportCommand.ChangeDirectory _, UserImportCommand.RenewPassword _ -> allowed;
         };
     }

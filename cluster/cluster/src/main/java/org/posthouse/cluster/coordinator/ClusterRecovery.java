@@ -16,6 +16,8 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.RegistryUpdated;
+import org.posthouse.cluster.recovery.RecoveredGroups;
 
 /// A cluster that has lost its majority for good goes on with one node alone (`cluster recover`).
 ///
@@ -66,6 +68,13 @@ public final class ClusterRecovery {
             events.addAll(roomForAll(image));
         }
         events.add(recovered);
+        if (image.virtualServers().size() > 1 && !recovered.held().isEmpty()) {
+            events.add(new RegistryUpdated(
+                    recovered.held().keySet().stream()
+                            .map(group -> RecoveredGroups.add(group, RecoveredGroups.Source.STOPPED_NODE))
+                            .toList(),
+                    ""));
+        }
         return new Change(image.version(), now, events);
     }
 

@@ -29,6 +29,9 @@ public record MailMove(
     /// Begins the problem of a move whose comparison has failed.
     public static final String DIFFERS = "the copy differs, so the source is kept: ";
 
+    /// Begins the problem of a move whose source is kept until the far copies have the target.
+    public static final String AWAITS_FAR_COPY = "the source is kept until the mail has reached the far copy on ";
+
     public enum Phase {
         WAITING,
         COPYING,
@@ -97,6 +100,11 @@ public record MailMove(
     MailMove in(Phase next, long nextAttempt) {
         return new MailMove(
                 owner, folder, name, from, to, next, nextAttempt, cuttingOver, forced, bytesPerSecond, progress);
+    }
+
+    /// As a recovery ends it.
+    public MailMove ended(Phase end, long nextAttempt, String problem) {
+        return in(end, nextAttempt).cuttingOver(false).with(progress.withProblem(problem));
     }
 
     MailMove cuttingOver(boolean now) {

@@ -38,7 +38,7 @@ public final class MailMoves {
         return image.registry().get(TABLE, key).map(entry -> MailMove.decode(entry.value()));
     }
 
-    static UpdateRegistry.Write put(MailMove move) {
+    public static UpdateRegistry.Write put(MailMove move) {
         return UpdateRegistry.Write.put(TABLE, move.key(), move.encode());
     }
 

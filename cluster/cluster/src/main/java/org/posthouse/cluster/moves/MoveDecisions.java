@@ -231,6 +231,20 @@ public final class MoveDecisions {
                 events);
     }
 
+    public static Decision settle(ClusterImage image, MailMoveCommand.SettleMoves command) {
+        List<Event> events = new ArrayList<>();
+        for (User user : image.directory().users().values()) {
+            Optional.ofNullable(command.homes().get(user.storedAs()))
+                    .ifPresent(home -> events.add(new Event.UserPut(user.on(home))));
+        }
+        command.homes().forEach((owner, home) -> Optional.ofNullable(image.directory().removed().get(owner))
+                .ifPresent(gone -> events.add(new Event.RemovedPut(gone.on(home), ""))));
+        command.aliases().forEach(alias -> events.add(new Event.AliasPut(alias, false)));
+        String text = "interrupted moves are settled after the recovery";
+        events.add(new RegistryUpdated(command.writes(), text));
+        return new Decision(List.copyOf(events), Reply.done(text));
+    }
+
     private static Decision changed(MailMove move, String text, List<Event> besides) {
         List<Event> events = new ArrayList<>(besides);
         events.add(new RegistryUpdated(List.of(MailMoves.put(move)), text));

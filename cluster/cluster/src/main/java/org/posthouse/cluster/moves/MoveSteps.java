@@ -3,6 +3,8 @@ package org.posthouse.cluster.moves;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Node;
 
 /// What the owner of a move's source does next. It may be replaced at any step: every step can be repeated, and a new
 /// owner claims the move first, after which the cluster refuses to switch for the earlier attempt.
@@ -65,6 +67,18 @@ public final class MoveSteps {
         return steps.stream()
                 .filter(step -> !done.contains(step) || step == steps.getLast())
                 .findFirst();
+    }
+
+    /// The nodes that must have the target's mail before [Step#DROP]. Otherwise a far copy could get the drop first,
+    /// and a switch to it would lose mail that it once had.
+    public static List<String> farCopies(ClusterImage image, MailMove move) {
+        boolean copied = image.virtualServers().get(move.to()).shared().isEmpty();
+        return move.forced() || !copied || image.featureLevel() < ClusterImage.ACCIDENTS_LEVEL
+                ? List.of()
+                : image.nodes().values().stream()
+                        .filter(node -> node.farCopy() && node.stays())
+                        .map(Node::name)
+                        .toList();
     }
 
     /// The same for the owner of the target, which must not depend on the source after the switch.

@@ -11,6 +11,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.coordinator.Room;
+import org.posthouse.cluster.recovery.RecoveredGroups;
 
 /// What a node does that leads a storage group and has not opened it: the coordinator is not asked, it has said in
 /// advance who may.
@@ -71,6 +72,9 @@ public sealed interface OpenDecision {
         }
         if (!Room.among(taken(image, server, situation, !owner), server)) {
             return situation.fresh() ? handOver(server, situation, self + " has no room") : new FetchImage();
+        }
+        if (RecoveredGroups.all(image).contains(virtualServer)) {
+            return new Wait("it was recovered, and its moves are not settled yet");
         }
         boolean ownerLives = situation.alive().contains(permission.owner());
         long waits = ownerLives ? HEIR_WAITS_FOR_LIVING_OWNER_MILLIS : HEIR_WAITS_MILLIS;

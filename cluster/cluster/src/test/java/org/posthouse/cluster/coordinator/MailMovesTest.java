@@ -16,6 +16,7 @@ import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMove.Phase;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.moves.MoveSteps.Step;
+import org.posthouse.cluster.moves.MoveSteps;
 
 /// What the cluster allows while a user moves.
 class MailMovesTest {
@@ -37,6 +38,16 @@ class MailMovesTest {
         assertThat(decision.reply().accepted()).as(decision.reply().message()).isTrue();
         image = image.apply(new Change(image.version(), 1000, decision.events()))
                 .image();
+    }
+
+    @Test
+    void theDropWaitsForEveryFarCopyUnlessItIsForced() {
+        take(Step.CLAIM, Step.PREPARE, Step.SWITCH, Step.ACTIVATED);
+        assertThat(MoveSteps.farCopies(image, move())).isEmpty();
+        image = image.node(image.nodes().get("n4").inSite("island", true));
+        assertThat(MoveSteps.farCopies(image, move())).containsExactly("n4");
+        accepted(new MailMoveCommand.ForceMove(key));
+        assertThat(MoveSteps.farCopies(image, move())).isEmpty();
     }
 
     private void refused(Command command, String because) {

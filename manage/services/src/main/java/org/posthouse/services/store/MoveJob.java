@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.posthouse.agent.MailCopies;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.MailMoveCommand;
@@ -21,6 +22,7 @@ import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.cluster.moves.MoveDecisions;
 import org.posthouse.cluster.moves.MoveSteps;
 import org.posthouse.cluster.moves.MoveSteps.Step;
+import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.jobs.BackgroundJob;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MoveScope;
@@ -39,6 +41,8 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     private static final Duration SHORT_PAUSE = Duration.ofMillis(100);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
     private static final Duration AFTER_DIFFERENCE = Duration.ofMinutes(10);
+
+    private static final Duration FAR_COPY_PAUSE = Duration.ofSeconds(2);
 
     /// Front ends report their answers every second, unless they have died.
     private static final int ANSWER_LOOKS = 50;
@@ -85,6 +89,9 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
                     break;
                 }
                 try {
+                    if (step.get() == Step.CHECK && awaitsFarCopy()) {
+                        return FAR_COPY_PAUSE;
+                    }
                     take(step.get());
                 } catch (IOException | StoreException e) {
                     failed(step.get(), e);
@@ -105,8 +112,12 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         return server.equals(move.from());
     }
 
+    private MoveTarget target() {
+        return new MoveTarget(transport, new MoveScope(move.owner(), move.folder()), move.attempt());
+    }
+
     private void take(Step step) throws IOException {
-        MoveTarget target = new MoveTarget(transport, new MoveScope(move.owner(), move.folder()), move.attempt());
+        MoveTarget target = target();
         MoveEnding ending = new MoveEnding(store, target);
         done.add(step);
         switch (step) {
@@ -171,12 +182,42 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         endAttempt();
     }
 
-    private void check(MoveEnding ending) throws IOException {
+    /// Whether a far copy still lacks the target's mail. The job then ends and is offered again, so that it holds up
+    /// no other move. The user does not wait: the deleted mail is handed over first.
+    private boolean awaitsFarCopy() throws IOException {
+        List<String> nodes = MoveSteps.farCopies(agent.image(), move);
+        if (!nodes.isEmpty() && !progress.problem().startsWith(MailMove.AWAITS_FAR_COPY)) {
+            handOver(new MoveEnding(store, target()));
+        }
+        List<String> lacking = nodes.stream().filter(node -> !hasTarget(node)).toList();
+        String problem = MailMove.AWAITS_FAR_COPY + String.join(", ", lacking);
+        if (!lacking.isEmpty() && !problem.equals(progress.problem())) {
+            progress = progress.withProblem(problem);
+            boolean _ = advance(Step.REPORT, List.of());
+        }
+        return !lacking.isEmpty();
+    }
+
+    private boolean hasTarget(String node) {
+        try {
+            return MailCopies.on(agent.links(), node, move.to(), new MailCopy.Scope(move.owner(), move.folder()))
+                    .settledBy(move.attempt());
+        } catch (IOException e) {
+            LOG.debug("Cannot ask {} about the move of {}: {}", node, move.name(), e.getMessage());
+            return false;
+        }
+    }
+
+    private void handOver(MoveEnding ending) throws IOException {
         ending.settle();
         for (int looks = 0; looks < ANSWER_LOOKS && ending.awaitsAnswers(); looks++) {
             await(SHORT_PAUSE);
         }
         ending.settleUnheard();
+    }
+
+    private void check(MoveEnding ending) throws IOException {
+        handOver(ending);
         String difference = move.forced() ? "" : ending.compare();
         progress = progress.withProblem("");
         if (!difference.isEmpty()) {

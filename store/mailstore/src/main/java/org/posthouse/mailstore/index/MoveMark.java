@@ -1,6 +1,8 @@
 package org.posthouse.mailstore.index;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -32,6 +34,12 @@ public record MoveMark(
 
     public static byte[] key(MoveScope scope) {
         return Keys.named(Keys.MOVE, scope.owner(), scope.folder() + "\0");
+    }
+
+    /// The reverse of [#key]; empty for the key of a member.
+    public static Optional<MoveScope> scopeOf(byte[] key) {
+        String[] parts = new String(key, 1, key.length - 1, StandardCharsets.UTF_8).split("\0", 3);
+        return parts[2].isEmpty() ? Optional.of(new MoveScope(parts[0], parts[1])) : Optional.empty();
     }
 
     /// The row that makes a mailbox a member of the move. With 0, the records that wait for the activation.

@@ -1,0 +1,194 @@
+package org.posthouse.agent;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Gatherers;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.recovery.CopyRepair;
+import org.posthouse.cluster.recovery.MailCopy;
+import org.posthouse.cluster.recovery.MailCopy.Scope;
+import org.posthouse.cluster.recovery.MoveSettlement;
+import org.posthouse.cluster.recovery.RecoveredGroups;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Links;
+import org.posthouse.mailstore.LostHistory;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.MoveScope;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.move.StoredCopy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Settles the moves of the recovered groups that this node leads ([MoveSettlement]), and carries out the
+/// [CopyRepair]s of those that it owns. Whatever fails is tried again at the next tick.
+final class RecoveredMail {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveredMail.class);
+    private static final Duration WITHIN = Duration.ofSeconds(10);
+    private static final int SCOPES_AT_ONCE = 20;
+
+    /// After so many tries, the virtual servers that do not answer are left out.
+    private static final int TRIES_FOR_ALL = 20;
+
+    /// How long a moved user is taken to have been served by a lost target.
+    private static final Duration LOST_IN_TARGET = Duration.ofDays(1);
+
+    private final HostedServers servers;
+    private final ClusterMember cluster;
+    private final Links links;
+    private final MailCopies copies;
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private int tries; // while busy
+
+    RecoveredMail(HostedServers servers, ClusterMember cluster, Links links, LinkServices services) {
+        this.servers = servers;
+        this.cluster = cluster;
+        this.links = links;
+        this.copies = new MailCopies(servers, cluster::image);
+        services.register(MailCopies.KIND, LinkServices::nodes, copies);
+    }
+
+    /// Returns at once.
+    void tick(ClusterImage image) {
+        boolean due = RecoveredGroups.all(image).stream().anyMatch(group -> copies.led(group).isPresent())
+                || CopyRepair.all(image).stream().anyMatch(repair -> owned(repair.group()).isPresent());
+        if (due && busy.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("recovered-mail").start(() -> {
+                try {
+                    settle(cluster.linearizable(WITHIN));
+                    ClusterImage newest = cluster.linearizable(WITHIN);
+                    for (String group : newest.virtualServers().keySet()) {
+                        repair(newest, group);
+                    }
+                } catch (IOException | StoreException e) {
+                    LOG.info("Cannot settle moves after the recovery, will retry: {}", e.getMessage());
+                } finally {
+                    busy.set(false);
+                }
+            });
+        }
+    }
+
+    private Optional<MailStore> owned(String group) {
+        return servers.known(group).flatMap(HostedServer::owned).map(MailStore.class::cast);
+    }
+
+    private void settle(ClusterImage image) throws IOException {
+        SortedMap<String, StoreSource> led = new TreeMap<>();
+        RecoveredGroups.all(image).forEach(group -> copies.led(group).ifPresent(store -> led.put(group, store)));
+        if (led.isEmpty() || isOpening(image, led.keySet())) {
+            return;
+        }
+        tries++;
+        MoveSettlement settlement = new MoveSettlement(image);
+        Set<Scope> scopes = new LinkedHashSet<>(settlement.recorded().toList());
+        led.values().forEach(store -> StoredCopy.scopes(store).forEach(scope -> scopes.add(new Scope(scope.owner(), scope.folder()))));
+        List<VirtualServer> asked = new ArrayList<>(image.virtualServers().values());
+        for (List<Scope> some : scopes.stream().gather(Gatherers.windowFixed(SCOPES_AT_ONCE)).toList()) {
+            SortedMap<String, List<MailCopy>> answers = askAll(asked, some);
+            for (int at = 0; at < some.size(); at++) {
+                SortedMap<String, MailCopy> found = new TreeMap<>();
+                for (var answer : answers.entrySet()) {
+                    found.put(answer.getKey(), answer.getValue().get(at));
+                }
+                settlement.settle(some.get(at), found);
+            }
+            var command = settlement.take();
+            if (command.isPresent()) {
+                require(command.get());
+            }
+        }
+        require(new UpdateRegistry(
+                led.keySet().stream().map(group -> RecoveredGroups.remove(image, group)).toList(), ""));
+        tries = 0;
+    }
+
+    /// Whether another recovered group is still replaying its log here. All are settled together.
+    private boolean isOpening(ClusterImage image, Set<String> led) {
+        return RecoveredGroups.all(image).stream()
+                .filter(group -> !led.contains(group))
+                .flatMap(group -> servers.known(group).flatMap(HostedServer::view).stream())
+                .anyMatch(view -> !view.failed() && view.members().size() == 1);
+    }
+
+    /// @param asked loses those that are not waited for any longer
+    private SortedMap<String, List<MailCopy>> askAll(List<VirtualServer> asked, List<Scope> scopes) throws IOException {
+        SortedMap<String, List<MailCopy>> answers = new TreeMap<>();
+        for (VirtualServer server : List.copyOf(asked)) {
+            try {
+                ask(server, scopes).ifPresent(answer -> answers.put(server.name(), answer));
+            } catch (IOException e) {
+                if (tries < TRIES_FOR_ALL) {
+                    throw new IOException(server.name() + " does not answer: " + e.getMessage(), e);
+                }
+                LOG.warn("{} does not answer, so its moves are not settled: {}", server.name(), e.getMessage());
+                asked.remove(server);
+            }
+        }
+        return answers;
+    }
+
+    /// @return empty if no replica of it is left
+    private Optional<List<MailCopy>> ask(VirtualServer server, List<Scope> scopes) throws IOException {
+        Optional<StoreSource> here = copies.led(server.name());
+        if (here.isPresent()) {
+            return Optional.of(MailCopies.read(here.get(), scopes));
+        }
+        List<String> nodes = server.shared().isPresent()
+                ? List.of(server.permission().owner())
+                : server.replicas().votingNodes();
+        IOException failure = null;
+        for (String node : nodes) {
+            try {
+                return Optional.of(MailCopies.ask(links, node, server.name(), new MailCopies.Question(scopes, true)));
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return Optional.empty();
+    }
+
+    private void repair(ClusterImage image, String group) throws IOException {
+        Optional<MailStore> store = owned(group);
+        List<CopyRepair> due = CopyRepair.all(image).stream()
+                .filter(repair -> store.isPresent() && repair.group().equals(group))
+                .toList();
+        if (due.stream().anyMatch(repair -> repair.kind() == CopyRepair.Kind.SKIP_AND_SERVE)) {
+            LostHistory.skipAhead(store.orElseThrow(), LOST_IN_TARGET);
+        }
+        for (CopyRepair repair : due) {
+            MoveScope scope = new MoveScope(repair.scope().owner(), repair.scope().folder());
+            try {
+                switch (repair.kind()) {
+                    case SERVE, SKIP_AND_SERVE -> StoredCopy.serve(store.orElseThrow(), scope, repair.attempt());
+                    case DELETE -> StoredCopy.delete(store.orElseThrow(), scope, repair.attempt());
+                }
+                require(UpdateRegistry.of("", repair.done(image)));
+            } catch (StoreException e) {
+                LOG.warn("{}: cannot settle the move of {}, will retry: {}", group, scope, e.getMessage());
+            }
+        }
+    }
+
+    private void require(Command command) throws IOException {
+        Reply reply = cluster.submit(command, WITHIN);
+        if (!reply.accepted()) {
+            throw new IOException(reply.message());
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package org.posthouse.cluster.recovery;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.MailMoveCommand;
+import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.cluster.directory.DirectoryImage.Alias;
+import org.posthouse.cluster.directory.DirectoryImage.Removed;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.cluster.moves.MailMove;
+import org.posthouse.cluster.moves.MailMove.Phase;
+import org.posthouse.cluster.moves.MailMoves;
+import org.posthouse.cluster.recovery.CopyRepair.Kind;
+import org.posthouse.cluster.recovery.MailCopy.Scope;
+import org.posthouse.cluster.recovery.MailCopy.State;
+
+/// Decides where moved mail is after a recovery. The image, the source and the target may each have stopped at another
+/// step of a move, so the stores decide: the newest whole copy is served, and the directory follows.
+public final class MoveSettlement {
+    private static final String INTERRUPTED = "a recovery has undone this move; start it again";
+    private static final String LOST = "no whole copy has survived the recovery; restore it from the backup";
+
+    private final ClusterImage image;
+    private final Map<String, User> users = new HashMap<>(); // by stored name
+    private SortedMap<String, String> homes = new TreeMap<>();
+    private List<Alias> aliases = new ArrayList<>();
+    private List<UpdateRegistry.Write> writes = new ArrayList<>();
+
+    public MoveSettlement(ClusterImage image) {
+        this.image = image;
+        Stream.concat(
+                        image.directory().users().values().stream(),
+                        image.directory().removed().values().stream().map(Removed::user))
+                .forEach(user -> users.put(user.storedAs(), user));
+    }
+
+    /// The moves that the image has from or to a recovered group. The stores may know of others.
+    public Stream<Scope> recorded() {
+        return MailMoves.all(image).filter(this::concernsRecovered).map(move -> new Scope(move.owner(), move.folder()));
+    }
+
+    private boolean concernsRecovered(MailMove move) {
+        return Stream.of(move.from(), move.to()).anyMatch(RecoveredGroups.all(image)::contains);
+    }
+
+    /// The command for all that was settled since the last call; empty if nothing has to change.
+    public Optional<MailMoveCommand.SettleMoves> take() {
+        var command = new MailMoveCommand.SettleMoves(homes, List.copyOf(aliases), List.copyOf(writes));
+        boolean changes = !homes.isEmpty() || !aliases.isEmpty() || !writes.isEmpty();
+        homes = new TreeMap<>();
+        aliases = new ArrayList<>();
+        writes = new ArrayList<>();
+        return Optional.of(command).filter(_ -> changes);
+    }
+
+    /// @param copies by storage group, of all that have answered
+    public void settle(Scope scope, SortedMap<String, MailCopy> copies) {
+        Optional<MailMove> move = MailMoves.find(image, MailMove.key(scope.owner(), scope.folder()));
+        Optional<String> home = Optional.ofNullable(users.get(scope.owner())).map(User::virtualServer);
+        Optional<MailMove> open = move.filter(found -> !found.phase().ended());
+        boolean unheard = Stream.concat(home.stream(), open.stream().flatMap(each -> Stream.of(each.from(), each.to())))
+                .anyMatch(group -> !copies.containsKey(group) && mayReturn(group));
+        if (unheard || open.filter(found -> !concernsRecovered(found)).isPresent()) {
+            return;
+        }
+        Optional<String> newest = newest(copies, home, move);
+        Optional<String> place = newest.or(() -> home.flatMap(present -> emptyHome(copies, present, move)));
+        if (place.isPresent()) {
+            point(scope, place.get(), copies.get(place.get()), home);
+        }
+        Optional<String> checked = newest.flatMap(winner -> frozenSource(copies, winner));
+        copies.forEach((group, copy) -> {
+            if (checked.isEmpty() || !(group.equals(checked.get()) || group.equals(newest.get()))) {
+                repair(group, copy, place.filter(group::equals).isPresent(), newest.map(copies::get))
+                        .ifPresent(kind -> writes.add(CopyRepair.order(group, scope, kind)));
+            }
+        });
+        Optional<MailMove> next = checked.isPresent()
+                ? Optional.of(checking(scope, move, checked.get(), newest.get(), copies.get(newest.get())))
+                : move.map(before -> ended(before, newest, copies));
+        next.filter(now -> !next.equals(move)).ifPresent(now -> writes.add(MailMoves.put(now)));
+    }
+
+    /// A server that is only down keeps its part of a move.
+    private boolean mayReturn(String group) {
+        return Optional.ofNullable(image.virtualServers().get(group))
+                .filter(server -> server.shared().isPresent()
+                        || !server.replicas().voters().isEmpty())
+                .isPresent();
+    }
+
+    private static Optional<String> newest(
+            SortedMap<String, MailCopy> copies, Optional<String> home, Optional<MailMove> move) {
+        List<String> holders = copies.keySet().stream()
+                .filter(group -> copies.get(group).holdsMail())
+                .toList();
+        Predicate<String> copied = group -> copies.entrySet().stream()
+                .anyMatch(other ->
+                        !other.getKey().equals(group) && other.getValue().sameMail(copies.get(group)));
+        // Namesakes are other mail, so it is first decided which mail is meant.
+        Optional<String> meant = Stream.of(
+                        home.stream(),
+                        holders.stream().filter(copied),
+                        move.stream().flatMap(found -> Stream.of(found.from(), found.to())),
+                        holders.stream())
+                .flatMap(groups -> groups)
+                .filter(holders::contains)
+                .findFirst();
+        return meant.map(first -> holders.stream()
+                .filter(group -> copies.get(group).sameMail(copies.get(first)))
+                .reduce(first, (best, other) -> copies.get(other).compareAge(copies.get(best)) > 0 ? other : best));
+    }
+
+    /// Where a user goes on whose mail no store holds. A partial copy is not given up for that if it can be helped.
+    private static Optional<String> emptyHome(SortedMap<String, MailCopy> copies, String home, Optional<MailMove> move) {
+        if (!copies.containsKey(home)) {
+            return Optional.empty(); // The user's mail is deferred until that server is restored.
+        }
+        return Stream.concat(
+                        Stream.concat(Stream.of(home), move.stream().map(MailMove::from)), copies.keySet().stream())
+                .filter(copies::containsKey)
+                .min(Comparator.comparing(group -> copies.get(group).state() == State.PARTIAL));
+    }
+
+    /// The source of a move that had switched, and can be checked and dropped as usual.
+    private static Optional<String> frozenSource(SortedMap<String, MailCopy> copies, String winner) {
+        MailCopy target = copies.get(winner);
+        return copies.entrySet().stream()
+                .filter(each -> target.state() == State.HERE
+                        && each.getValue().state() == State.FROZEN
+                        && each.getValue().attempt() == target.attempt())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private void point(Scope scope, String group, MailCopy copy, Optional<String> home) {
+        if (home.filter(present -> !present.equals(group)).isPresent()) {
+            homes.put(scope.owner(), group);
+        }
+        for (String address : copy.addresses()) {
+            Optional.ofNullable(image.directory().aliases().get(address))
+                    .flatMap(Alias::folderHome)
+                    .filter(present -> !present.equals(group))
+                    .ifPresent(_ -> aliases.add(new Alias(address, List.of(Alias.FOLDER + group))));
+        }
+    }
+
+    private Optional<Kind> repair(String group, MailCopy copy, boolean serves, Optional<MailCopy> newest) {
+        boolean outdated = !serves
+                && switch (copy.state()) {
+                    case ELSEWHERE -> copy.unfinished();
+                    case PARTIAL, ARRIVED -> newest.isPresent();
+                    case FROZEN, HERE -> newest.filter(copy::sameMail).isPresent();
+                };
+        if (outdated) {
+            return Optional.of(Kind.DELETE);
+        }
+        if (copy.state() == State.HERE) {
+            return Optional.of(Kind.SERVE).filter(_ -> copy.unfinished());
+        }
+        Kind serve = RecoveredGroups.all(image).contains(group) ? Kind.SERVE : Kind.SKIP_AND_SERVE;
+        return Optional.of(serve).filter(_ -> serves || copy.state() == State.FROZEN);
+    }
+
+    private MailMove checking(Scope scope, Optional<MailMove> move, String from, String to, MailCopy target) {
+        String name = Optional.ofNullable(users.get(scope.owner()))
+                .map(User::address)
+                .orElse(scope.folder().isEmpty() ? scope.owner() : scope.folder());
+        MailMove.Progress progress = move.map(MailMove::progress).orElse(MailMove.Progress.NONE);
+        return new MailMove(
+                scope.owner(), scope.folder(), name, from, to, Phase.CHECKING, target.attempt(), false, false, 0, progress);
+    }
+
+    private MailMove ended(MailMove move, Optional<String> newest, SortedMap<String, MailCopy> copies) {
+        boolean arrived = newest.filter(move.to()::equals).isPresent();
+        boolean stayed = newest.filter(move.from()::equals).isPresent();
+        boolean dropped = copies.containsKey(move.from()) && copies.get(move.from()).state() == State.ELSEWHERE;
+        boolean stands =
+                switch (move.phase()) {
+                    case WAITING -> stayed;
+                    case DONE -> !stayed;
+                    case CANCELLED -> true;
+                    case COPYING, SWITCHING, SWITCHED, CHECKING, CANCELLING -> false;
+                };
+        String problem = arrived ? "" : newest.isEmpty() && dropped ? LOST : INTERRUPTED;
+        return stands ? move : move.ended(arrived ? Phase.DONE : Phase.CANCELLED, image.version() + 1, problem);
+    }
+}

@@ -1,0 +1,32 @@
+package org.posthouse.cluster.recovery;
+
+import java.util.Set;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.UpdateRegistry;
+
+/// The registry's table of storage groups that were recovered and stay closed until their moves are settled
+/// ([MoveSettlement]). Keys are the storage groups' names.
+public final class RecoveredGroups {
+    public static final String TABLE = "recovered-groups";
+
+    private RecoveredGroups() {}
+
+    /// Where a recovered group gets its one replica from. The names are stored.
+    public enum Source {
+        /// `cluster recover` has made it while the node was stopped.
+        STOPPED_NODE
+    }
+
+    public static Set<String> all(ClusterImage image) {
+        return image.registry().table(TABLE).keySet();
+    }
+
+    public static UpdateRegistry.Write add(String group, Source source) {
+        return UpdateRegistry.Write.put(TABLE, group, source.name());
+    }
+
+    /// The write is refused if the group was recovered once more since this image.
+    public static UpdateRegistry.Write remove(ClusterImage image, String group) {
+        return UpdateRegistry.Write.remove(TABLE, group).ifUnchanged(image.registry());
+    }
+}

@@ -1,0 +1,122 @@
+package org.posthouse.mailstore.move;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Memos;
+import org.posthouse.mailstore.MoveScope;
+import org.posthouse.mailstore.PublicMetadata;
+import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.apply.AccessActions;
+import org.posthouse.mailstore.index.Index;
+import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.index.MailboxRow;
+import org.posthouse.mailstore.index.MoveMark;
+import org.posthouse.mailstore.move.MoveStep.Signal;
+
+/// What a store has of a [MoveScope], at whichever step of a move it is, and how its owner ends that move alone after
+/// a recovery.
+///
+/// @param used whether it is more than the empty folders that a look at a user makes
+/// @param unfinished as [MoveEnding#remains]
+/// @param modSeqs of its mailboxes by their numbers, as stored: without skips that they have yet to take
+/// @param addresses of public folders
+public record StoredCopy(
+        MoveMark mark, boolean used, boolean unfinished, SortedMap<Long, Long> modSeqs, List<String> addresses) {
+
+    /// All that has ever moved from or to a store.
+    public static List<MoveScope> scopes(StoreSource source) {
+        return source.readView(view -> {
+            List<MoveScope> found = new ArrayList<>();
+            byte[] table = {Keys.MOVE};
+            view.scan(table, table, (key, _) -> {
+                MoveMark.scopeOf(key).ifPresent(found::add);
+                return true;
+            });
+            return found;
+        });
+    }
+
+    public static StoredCopy read(StoreSource source, MoveScope scope) {
+        return source.readView(view -> {
+            int origin = new PortableRows(view).meta.origin;
+            MoveMark mark = MoveMark.read(view::get, scope);
+            SortedSet<Long> ids = mark.state() == MoveMark.State.HERE
+                    ? PortableRows.mailboxIds(view, scope)
+                    : MoveMark.members(view, scope);
+            List<MailboxRow> rows = ids.stream()
+                    .flatMap(id -> PortableRows.mailbox(view, id).stream())
+                    .toList();
+            SortedMap<Long, Long> modSeqs = new TreeMap<>();
+            List<String> addresses = new ArrayList<>();
+            for (MailboxRow row : rows) {
+                modSeqs.put(row.number(origin), row.highestModSeq);
+                if (row.isPublic() && (row.moving || !row.dead)) {
+                    byte[] prefix = Keys.annotation(row.id, "", PublicMetadata.ADDRESS);
+                    view.scan(prefix, prefix, (key, _) -> addresses.add(AccessActions.entryOf(key, prefix)));
+                }
+            }
+            boolean used = rows.stream().anyMatch(row -> !scope.isUser() || row.messages > 0 || row.firstNumber != 0)
+                    || (scope.isUser() && hasRecords(view, scope));
+            return new StoredCopy(mark, used, MoveEnding.remains(view, scope), modSeqs, addresses);
+        });
+    }
+
+    private static boolean hasRecords(Index.View view, MoveScope scope) {
+        boolean[] found = {false};
+        byte[] prefix = Keys.named(Keys.MEMO, Memos.userTable(scope.owner()), "");
+        view.scan(prefix, prefix, (_, _) -> {
+            found[0] = true;
+            return false;
+        });
+        return found[0];
+    }
+
+    /// Serves what is here; a user of whom nothing whole is here begins empty. May be repeated.
+    ///
+    /// @param attempt above all from before the recovery; nothing is done once a later move has begun
+    public static void serve(MailStore store, MoveScope scope, long attempt) {
+        for (StoredCopy copy = read(store.source(), scope); copy.mark.attempt() <= attempt; copy = read(store.source(), scope)) {
+            MoveMark mark = copy.mark;
+            if (mark.state() == MoveMark.State.HERE && !copy.unfinished) {
+                return;
+            }
+            switch (mark.state()) {
+                case HERE -> MoveEnding.execute(store, scope, mark.attempt(), Signal.RELEASE);
+                case FROZEN -> MoveEnding.execute(store, scope, attempt, Signal.THAW);
+                case ELSEWHERE ->
+                    MoveEnding.execute(
+                            store, scope, copy.unfinished ? mark.attempt() : attempt, copy.unfinished ? Signal.DROP : Signal.EXPECT);
+                case INCOMING -> MoveEnding.execute(store, scope, mark.attempt(), copy.towardsActivation(store));
+            }
+        }
+    }
+
+    private MoveStep towardsActivation(MailStore store) {
+        if (mark.consistent()) {
+            return Signal.ACTIVATE;
+        }
+        long generation = PortableRows.of(store, rows -> rows.meta.syncGeneration()) + mark.generationOffset();
+        return unfinished ? Signal.DISCARD : new MoveStep.Checkpoint(mark.home(), generation, 0, List.of());
+    }
+
+    /// Deletes what is here, since another store has it newer. May be repeated.
+    ///
+    /// @param attempt as for [#serve]
+    public static void delete(MailStore store, MoveScope scope, long attempt) {
+        for (StoredCopy copy = read(store.source(), scope); copy.mark.attempt() <= attempt; copy = read(store.source(), scope)) {
+            MoveMark mark = copy.mark;
+            if (mark.state() == MoveMark.State.ELSEWHERE && !copy.unfinished) {
+                return;
+            }
+            switch (mark.state()) {
+                case HERE -> MoveEnding.execute(store, scope, attempt, Signal.FREEZE);
+                case FROZEN, ELSEWHERE -> MoveEnding.execute(store, scope, mark.attempt(), Signal.DROP);
+                case INCOMING -> MoveEnding.execute(store, scope, attempt, Signal.DISCARD);
+            }
+        }
+    }
+}
