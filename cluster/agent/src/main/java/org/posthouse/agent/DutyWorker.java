@@ -71,6 +71,8 @@ final class DutyWorker {
             }
             case DutyEffect.Form form -> form(form);
             case DutyEffect.Join join -> servers.get(group).join(join.incarnation(), join.witness());
+            case DutyEffect.Recover recover ->
+                servers.get(group).recover(Members.of(cluster.image(), recover.self()), recover.empty());
             case DutyEffect.Leave _ -> servers.get(group).leave();
             case DutyEffect.PutAside _ -> servers.get(group).putAside();
             case DutyEffect.TakeOver taking -> servers.get(group).takeOver(taking, () -> mayTakeOver(group));

@@ -27,6 +27,7 @@ import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.Housekeeping;
+import org.posthouse.mailstore.LogEntries;
 import org.posthouse.mailstore.OpenedBy;
 import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.StorageGroup;
@@ -222,6 +223,23 @@ final class HostedServer implements AutoCloseable {
                 .join(groupName(), new MemberId(around.node(), incarnation), replica, listener));
     }
 
+    /// Goes on as the only member of the group. May be repeated after a crash.
+    void recover(Member self, boolean empty) throws IOException {
+        LOG.warn("{}: recovering it here as {}, {}", name, self.id(), empty ? "empty" : "from the local replica");
+        end(empty);
+        if (empty) {
+            deleteMail(); // what an interrupted try has left; a replica from before was set aside
+        }
+        around.host()
+                .recover(
+                        groupName(),
+                        self,
+                        List.of(LogEntries.recovered(
+                                TrustedClock.system().latest().toEpochMilli())));
+        around.remembered().hold(name, self.id().incarnation(), false);
+        reopen();
+    }
+
     /// Opens what is here from before; a damaged replica is left out of service.
     void reopen() {
         int incarnation = around.remembered().held(name).orElseThrow();
@@ -275,7 +293,7 @@ final class HostedServer implements AutoCloseable {
             return;
         }
         Path aside = around.folder().resolveSibling("removed").resolve(name + "." + held.getAsInt());
-        LOG.info("{}: the virtual server was deleted; local replica moved to {}", name, aside);
+        LOG.info("{}: the virtual server was deleted or recovered; local replica moved to {}", name, aside);
         Files.createDirectories(aside);
         endHosting();
         around.host().putAside(groupName(), aside.resolve("raft"));

@@ -50,7 +50,8 @@ public final class MailCopies implements LinkService {
     static List<MailCopy> ask(Links links, String node, String group, Question question) throws IOException {
         Link link = links.link("node:" + node).orElseThrow(() -> new IOException("no link to " + node));
         Opening head = new Opening(KIND, new TreeMap<>(Map.of("group", group)));
-        return Json.read(link.call(head, Json.bytes(question), ANSWER_WITHIN), Answer.class).copies();
+        return Json.read(link.call(head, Json.bytes(question), ANSWER_WITHIN), Answer.class)
+                .copies();
     }
 
     @Override
@@ -101,6 +102,7 @@ public final class MailCopies implements LinkService {
                     case INCOMING -> copy.mark().consistent() ? MailCopy.State.ARRIVED : MailCopy.State.PARTIAL;
                     case ELSEWHERE -> MailCopy.State.ELSEWHERE;
                 };
-        return new MailCopy(state, copy.mark().attempt(), copy.used(), copy.unfinished(), copy.modSeqs(), copy.addresses());
+        return new MailCopy(
+                state, copy.mark().attempt(), copy.used(), copy.unfinished(), copy.modSeqs(), copy.addresses());
     }
 }

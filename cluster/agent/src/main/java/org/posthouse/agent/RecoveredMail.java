@@ -62,8 +62,10 @@ final class RecoveredMail {
 
     /// Returns at once.
     void tick(ClusterImage image) {
-        boolean due = RecoveredGroups.all(image).stream().anyMatch(group -> copies.led(group).isPresent())
-                || CopyRepair.all(image).stream().anyMatch(repair -> owned(repair.group()).isPresent());
+        boolean due = RecoveredGroups.all(image).stream()
+                        .anyMatch(group -> copies.led(group).isPresent())
+                || CopyRepair.all(image).stream()
+                        .anyMatch(repair -> owned(repair.group()).isPresent());
         if (due && busy.compareAndSet(false, true)) {
             Thread.ofVirtual().name("recovered-mail").start(() -> {
                 try {
@@ -94,9 +96,11 @@ final class RecoveredMail {
         tries++;
         MoveSettlement settlement = new MoveSettlement(image);
         Set<Scope> scopes = new LinkedHashSet<>(settlement.recorded().toList());
-        led.values().forEach(store -> StoredCopy.scopes(store).forEach(scope -> scopes.add(new Scope(scope.owner(), scope.folder()))));
+        led.values().forEach(store -> StoredCopy.scopes(store)
+                .forEach(scope -> scopes.add(new Scope(scope.owner(), scope.folder()))));
         List<VirtualServer> asked = new ArrayList<>(image.virtualServers().values());
-        for (List<Scope> some : scopes.stream().gather(Gatherers.windowFixed(SCOPES_AT_ONCE)).toList()) {
+        for (List<Scope> some :
+                scopes.stream().gather(Gatherers.windowFixed(SCOPES_AT_ONCE)).toList()) {
             SortedMap<String, List<MailCopy>> answers = askAll(asked, some);
             for (int at = 0; at < some.size(); at++) {
                 SortedMap<String, MailCopy> found = new TreeMap<>();
@@ -111,7 +115,10 @@ final class RecoveredMail {
             }
         }
         require(new UpdateRegistry(
-                led.keySet().stream().map(group -> RecoveredGroups.remove(image, group)).toList(), ""));
+                led.keySet().stream()
+                        .map(group -> RecoveredGroups.remove(image, group))
+                        .toList(),
+                ""));
         tries = 0;
     }
 
@@ -172,7 +179,8 @@ final class RecoveredMail {
             LostHistory.skipAhead(store.orElseThrow(), LOST_IN_TARGET);
         }
         for (CopyRepair repair : due) {
-            MoveScope scope = new MoveScope(repair.scope().owner(), repair.scope().folder());
+            MoveScope scope =
+                    new MoveScope(repair.scope().owner(), repair.scope().folder());
             try {
                 switch (repair.kind()) {
                     case SERVE, SKIP_AND_SERVE -> StoredCopy.serve(store.orElseThrow(), scope, repair.attempt());

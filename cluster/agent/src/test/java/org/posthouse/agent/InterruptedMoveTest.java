@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.change.Change;
@@ -34,6 +36,7 @@ import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.cluster.recovery.MoveSettlement;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Gate;
 import org.posthouse.mailstore.LogEntries;
@@ -41,7 +44,6 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.PublicMetadata;
-import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.StoreSettings;
@@ -52,8 +54,6 @@ import org.posthouse.mailstore.move.MoveTarget;
 import org.posthouse.mailstore.move.StoredCopy;
 import org.posthouse.replication.LocalLog;
 import org.posthouse.replication.ReplicatedLog;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A recovery finds the cluster's log, the source and the target of a move at any combination of their steps.
 class InterruptedMoveTest {
@@ -74,7 +74,8 @@ class InterruptedMoveTest {
 
     /// A store that keeps its log, and how long that was when the store first showed each state of the mail.
     private final class Store implements ReplicatedLog, AutoCloseable {
-        final StorageGroup group = new StorageGroup(folder.resolve("store" + ++stores), memory, StoreSettings.defaults(), new Gate("n1.1"));
+        final StorageGroup group = new StorageGroup(
+                folder.resolve("store" + ++stores), memory, StoreSettings.defaults(), new Gate("n1.1"));
         final LocalLog log = new LocalLog(group);
         final List<byte[]> entries = new ArrayList<>();
         final Map<MailCopy.State, List<byte[]>> stages = new LinkedHashMap<>();
@@ -113,12 +114,14 @@ class InterruptedMoveTest {
 
         void deliver(String id) {
             var target = new Action.Target(scope.owner(), name(), Flags.NONE);
-            var delivery = new Action.Deliver(id, List.of(target), new NewBody.Inline(id.getBytes(UTF_8)), new Action.Stamp(1, 0));
+            var delivery = new Action.Deliver(
+                    id, List.of(target), new NewBody.Inline(id.getBytes(UTF_8)), new Action.Stamp(1, 0));
             var _ = mail.execute(CommandId.NONE, delivery, SOON);
         }
 
         int messages() {
-            return mail.view(mail.mailbox(scope.owner(), name()).orElseThrow().id()).size();
+            return mail.view(mail.mailbox(scope.owner(), name()).orElseThrow().id())
+                    .size();
         }
 
         @Override
@@ -134,7 +137,8 @@ class InterruptedMoveTest {
     }
 
     private MailMove move(ClusterImage image) {
-        return MailMoves.find(image, MailMove.key(scope.owner(), scope.folder())).orElseThrow();
+        return MailMoves.find(image, MailMove.key(scope.owner(), scope.folder()))
+                .orElseThrow();
     }
 
     /// Notes the image after each step of the move.
@@ -144,7 +148,9 @@ class InterruptedMoveTest {
                         "id",
                         "test",
                         List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, "")),
-                        List.of(new FirstPlan.PlannedServer("vs1", storage), new FirstPlan.PlannedServer("vs2", storage)),
+                        List.of(
+                                new FirstPlan.PlannedServer("vs1", storage),
+                                new FirstPlan.PlannedServer("vs2", storage)),
                         List.of("example.org"))
                 .image(0)
                 .with(new Event.FeatureLevelRaised(ClusterImage.FEATURE_LEVEL), 2, 0)
@@ -163,7 +169,9 @@ class InterruptedMoveTest {
         for (Step step : List.of(Step.CLAIM, Step.PREPARE, Step.SWITCH, Step.ACTIVATED, Step.END)) {
             MailMove move = move(images.getLast());
             var aliases = user ? List.<DirectoryImage.Alias>of() : List.of(leads("vs2"));
-            images.add(decided(images.getLast(), new MailMoveCommand.AdvanceMove(move.key(), move.attempt(), step, Optional.empty(), aliases)));
+            images.add(decided(
+                    images.getLast(),
+                    new MailMoveCommand.AdvanceMove(move.key(), move.attempt(), step, Optional.empty(), aliases)));
         }
     }
 
@@ -173,14 +181,18 @@ class InterruptedMoveTest {
 
     private MoveEnding ending(Store source, Store target) {
         long attempt = move(images.getLast()).attempt();
-        return new MoveEnding(source.mail, new MoveTarget(request -> MoveTarget.answer(target.mail, request), moved, attempt));
+        return new MoveEnding(
+                source.mail, new MoveTarget(request -> MoveTarget.answer(target.mail, request), moved, attempt));
     }
 
     private void moveMail(Store source, Store target) throws IOException {
         if (!moved.isUser()) {
-            long id = source.mail.execute(CommandId.NONE, new Action.Create(Mailbox.PUBLIC, "Leads", ""), SOON).mailboxId();
+            long id = source.mail
+                    .execute(CommandId.NONE, new Action.Create(Mailbox.PUBLIC, "Leads", ""), SOON)
+                    .mailboxId();
             var address = new Annotation(PublicMetadata.ADDRESS + LEADS, "yes");
-            var _ = source.mail.execute(CommandId.NONE, new Action.Annotate(id, Mailbox.PUBLIC, List.of(address)), SOON);
+            var _ = source.mail.execute(
+                    CommandId.NONE, new Action.Annotate(id, Mailbox.PUBLIC, List.of(address)), SOON);
         }
         source.deliver("old");
         source.stages.put(MailCopy.State.HERE, List.copyOf(source.entries));
@@ -208,7 +220,8 @@ class InterruptedMoveTest {
 
     private ClusterImage settled(ClusterImage before, Map<String, Store> both) {
         var recovered = new Event.Recovered("new", "n1", 1, new TreeMap<>(Map.of("vs1", 1, "vs2", 1)), "");
-        ClusterImage image = before.apply(ClusterRecovery.plan(before, recovered, 0)).image();
+        ClusterImage image =
+                before.apply(ClusterRecovery.plan(before, recovered, 0)).image();
         SortedMap<String, MailCopy> copies = new TreeMap<>();
         both.forEach((name, store) -> copies.put(name, store.copy()));
         MoveSettlement settlement = new MoveSettlement(image);
@@ -251,7 +264,9 @@ class InterruptedMoveTest {
         ClusterImage image = null;
         for (ClusterImage before : images) {
             image = settled(before, both);
-            assertThat(lost || home(image).equals(home)).as(what + " at version " + before.version()).isTrue();
+            assertThat(lost || home(image).equals(home))
+                    .as(what + " at version " + before.version())
+                    .isTrue();
             assertThat(MailMoves.open(image).map(MailMove::phase).filter(phase -> phase != MailMove.Phase.WAITING))
                     .as(what)
                     .isEqualTo(checked ? List.of(MailMove.Phase.CHECKING) : List.of());
@@ -271,8 +286,13 @@ class InterruptedMoveTest {
         if (!lost || moved.isUser()) {
             Store served = both.get(home(image));
             served.deliver("after the recovery");
-            assertThat(served.messages()).as(what).isEqualTo(lost ? 1 : source == MailCopy.State.HERE && !whole ? 2 : 3);
+            assertThat(served.messages())
+                    .as(what)
+                    .isEqualTo(lost ? 1 : source == MailCopy.State.HERE && !whole ? 2 : 3);
         }
-        assertThat(both.values().stream().filter(store -> !store.copy().modSeqs().isEmpty())).as(what).hasSizeLessThanOrEqualTo(lost ? 2 : 1);
+        assertThat(both.values().stream()
+                        .filter(store -> !store.copy().modSeqs().isEmpty()))
+                .as(what)
+                .hasSizeLessThanOrEqualTo(lost ? 2 : 1);
     }
 }

@@ -494,7 +494,7 @@ public record ClusterImage(
         return copy(next -> next.nodes = with);
     }
 
-    private ClusterImage virtualServer(VirtualServer changed) {
+    public ClusterImage virtualServer(VirtualServer changed) {
         SortedMap<String, VirtualServer> with = SortedMaps.with(virtualServers, changed.name(), changed);
         return copy(next -> next.virtualServers = with);
     }

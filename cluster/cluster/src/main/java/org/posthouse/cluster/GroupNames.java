@@ -15,6 +15,7 @@ import org.posthouse.cluster.change.AddressingEvent;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.change.GroupRecovered;
 import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.change.MailFlowEvent;
 import org.posthouse.cluster.change.MailMoveCommand;
@@ -23,6 +24,7 @@ import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.ProviderEvent;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.PublicAddressEvent;
+import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.change.RegistryUpdated;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.RestoreEvent;
@@ -186,7 +188,7 @@ public final class GroupNames {
             case RestoreCommand.RestoreResources _ -> command;
             // Operators use their own names.
             case Command.OfGroup _, Command.OfResource _, Command.OfNode _, Command.OfFrontEnd _ -> command;
-            case Command.OfDirectory _, Command.SetClusterProperty _ -> command;
+            case Command.OfDirectory _, Command.SetClusterProperty _, RecoverGroup _ -> command;
         };
     }
 
@@ -249,6 +251,7 @@ public final class GroupNames {
                 new Event.StateChanged(by.apply(e.virtualServer()), e.state(), e.reason(), e.resources());
             case Event.GroupCreated e ->
                 new Event.GroupCreated(e.server().named(by.apply(e.server().name())));
+            case GroupRecovered e -> new GroupRecovered(by.apply(e.virtualServer()), e.node(), e.empty());
             case Event.GroupDeleted e -> new Event.GroupDeleted(by.apply(e.virtualServer()));
             case Event.GroupRenamed e -> new Event.GroupRenamed(by.apply(e.virtualServer()), e.name(), e.before());
             case Event.GroupWanted e -> new Event.GroupWanted(by.apply(e.virtualServer()), e.wanted());

@@ -176,7 +176,7 @@ public record Node(
     }
 
     /// With what is left of a virtual server that was deleted.
-    Node keeping(Remains more) {
+    public Node keeping(Remains more) {
         List<Remains> all = new ArrayList<>(remains);
         all.add(more);
         return remaining(List.copyOf(all));

@@ -383,6 +383,11 @@ public record VirtualServer(
         return made;
     }
 
+    /// With epochs that begin at this image version, and so above all that it has had.
+    public VirtualServer inGeneration(long version) {
+        return resource(storage().orElseThrow().madeIn(version));
+    }
+
     /// What its epochs begin with: the version of the image in which it was created, 1 for one that was planned before
     /// the cluster ran. So no epoch of an earlier virtual server of its name is taken for a later one.
     public long generation() {

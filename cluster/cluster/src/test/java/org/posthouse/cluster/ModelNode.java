@@ -161,6 +161,7 @@ public final class ModelNode {
                         group.drop(name);
                     }
                 });
+            case DutyEffect.Recover _ -> throw new IllegalStateException("no story recovers a group");
             case DutyEffect.Leave _ -> done(() -> leave(group));
             case DutyEffect.PutAside _ ->
                 done(() -> {

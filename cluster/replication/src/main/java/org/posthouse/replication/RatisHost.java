@@ -161,6 +161,7 @@ public final class RatisHost implements ReplicationHost {
         if (folder.state() == GroupFolder.State.ABSENT) {
             throw new IOException("group " + group + " has no folder here: " + folder.path());
         }
+        Recovery.finishRenewal(folder);
         try {
             return reopen(group, folder, replica, listener);
         } catch (LogInspector.Damaged e) {
@@ -195,6 +196,14 @@ public final class RatisHost implements ReplicationHost {
             abandon(group, hosted);
             throw e;
         }
+    }
+
+    @Override
+    public void recover(GroupName group, Member self, List<byte[]> entries) throws IOException {
+        if (folder(group).state() == GroupFolder.State.ABSENT) {
+            make(folder(group), new GroupFolder.Identity(self.id(), List.of()));
+        }
+        new Recovery(settings.folder(), settings.clusterId()).renew(group, self, entries);
     }
 
     @Override

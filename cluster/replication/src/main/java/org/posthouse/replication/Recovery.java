@@ -192,8 +192,44 @@ public final class Recovery {
             throw new IOException(
                     "the replica of " + name + " in " + folder + " is " + found.self() + ", not " + self.id());
         }
-        GroupFolder old = group(name, cluster);
-        Path prepared = prepared(name, successor);
+        write(found, prepared(name, successor), self, entries);
+    }
+
+    /// Makes a replica the only member of its *own* group, for a cluster that goes on. It must take a new member id:
+    /// the endpoint then hands it nothing from the old members. Its old files are kept. May be repeated.
+    void renew(GroupName name, Member self, List<byte[]> entries) throws IOException {
+        GroupFolder group = group(name, cluster);
+        finishRenewal(group);
+        requireStopped(name);
+        Path unfinished = group.path().resolve(PREPARED + "unfinished");
+        write(look(name, (_, _) -> {}), unfinished, self, entries);
+        Durable.deleteTree(renewed(group, self.id()));
+        Files.move(unfinished, renewed(group, self.id()), StandardCopyOption.ATOMIC_MOVE);
+        group.write(new GroupFolder.Identity(self.id(), List.of()), GroupFolder.State.MADE);
+        finishRenewal(group);
+    }
+
+    /// Puts the files of a [#renew] in place, once the file `member` has its id. A crash may have come in between.
+    static void finishRenewal(GroupFolder group) throws IOException {
+        Path renewed = renewed(group, group.identity().self());
+        if (Files.notExists(renewed)) {
+            return;
+        }
+        if (Files.exists(group.raft())) {
+            Path kept = Files.createDirectories(group.path().resolve(KEPT));
+            Files.move(group.raft(), kept.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE);
+            Durable.syncFolder(kept);
+        }
+        Files.move(renewed, group.raft(), StandardCopyOption.ATOMIC_MOVE);
+        Durable.syncFolder(group.path());
+    }
+
+    private static Path renewed(GroupFolder group, MemberId self) {
+        return group.path().resolve(PREPARED + self);
+    }
+
+    private void write(Found found, Path prepared, Member self, List<byte[]> entries) throws IOException {
+        GroupFolder old = group(found.group(), cluster);
         Durable.deleteTree(prepared);
         Path current = Files.createDirectories(prepared.resolve("current"));
         LogInspector.Findings log = LogInspector.inspect(

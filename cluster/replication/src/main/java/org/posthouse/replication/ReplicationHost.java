@@ -36,6 +36,12 @@ public interface ReplicationHost extends AutoCloseable {
     GroupMember openAlone(GroupName group, Path folder, UUID id, ReplicatedState replica, GroupListener listener)
             throws IOException;
 
+    /// Makes the replica in the group's folder, or else an empty one, the only member of its group ([Recovery#renew]).
+    /// The membership must be closed, and is opened by [#reopen].
+    ///
+    /// @param entries to be applied before anything else
+    void recover(GroupName group, Member self, List<byte[]> entries) throws IOException;
+
     /// Whether this process has a folder for the group.
     boolean has(GroupName group);
 

@@ -18,6 +18,7 @@ import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
+import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
@@ -107,7 +108,8 @@ public record CommandRules(Caller caller, ClusterImage image) {
             case Command.AddDomain _, Command.SetDomainProperty _, Command.RemoveDomain _ -> Stream.of(Needs.CLUSTER);
             case AddressingCommand.ReportHourlyLimit _, UserImportCommand.RenewPassword _ -> Stream.of(Needs.CLUSTER);
             case AccessCommand.AdmitOutsider _, AccessCommand.EvictOutsider _ -> Stream.of(Needs.CLUSTER);
-            case Command.Internal _, Command.OfGroup _, Command.OfResource _ -> Stream.of(Needs.CLUSTER);
+            case Command.Internal _, Command.OfGroup _, Command.OfResource _, RecoverGroup _ ->
+                Stream.of(Needs.CLUSTER);
             case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
             case AcmeCommand _, MailFlowCommand _, MailMoveCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);

@@ -18,6 +18,7 @@ import org.posthouse.operations.cluster.ClusterOperations;
 import org.posthouse.operations.cluster.EventOperations;
 import org.posthouse.operations.cluster.FrontEndOperations;
 import org.posthouse.operations.cluster.GroupOperations;
+import org.posthouse.operations.cluster.GroupRecoveryOperations;
 import org.posthouse.operations.cluster.MetricOperations;
 import org.posthouse.operations.cluster.MoveOperations;
 import org.posthouse.operations.cluster.NodeOperations;
@@ -81,6 +82,7 @@ public final class OperationCatalog {
             EventOperations.class,
             FrontEndOperations.class,
             GroupOperations.class,
+            GroupRecoveryOperations.class,
             MetricOperations.class,
             MoveOperations.class,
             NodeOperations.class,

@@ -36,8 +36,14 @@ record ConfigurationRestore(BackupHost host, ClusterImage saved, ResultDraft rep
     private static final Duration ONLINE_WITHIN = Duration.ofMinutes(2);
 
     /// A cluster restored for a test must not write to the original's backup, and ended sessions stay ended.
-    private static final Set<String> LEFT_OUT =
-            Set.of(BackupStatus.TABLE, "user.sessions", "user.unconfirmed", LegalHolds.ENDS, MailMoves.TABLE, RecoveredGroups.TABLE, CopyRepair.TABLE);
+    private static final Set<String> LEFT_OUT = Set.of(
+            BackupStatus.TABLE,
+            "user.sessions",
+            "user.unconfirmed",
+            LegalHolds.ENDS,
+            MailMoves.TABLE,
+            RecoveredGroups.TABLE,
+            CopyRepair.TABLE);
 
     void settings(String point) throws IOException {
         host.require(new RestoreCommand.RestoreSettings(new RestoreEvent.SettingsRestored(

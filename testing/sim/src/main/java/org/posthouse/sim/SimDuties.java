@@ -75,6 +75,7 @@ final class SimDuties {
                 agent.hosted(group).delete();
                 done.accept(agent.hosted(group).create(join.incarnation(), Config.NONE, join.witness()));
             }
+            case DutyEffect.Recover _ -> throw new IllegalStateException("no simulated operator recovers a group");
             case DutyEffect.Leave _, DutyEffect.PutAside _ -> {
                 agent.hosted(group).delete();
                 node.disk().held.remove(group);

@@ -32,6 +32,7 @@ public sealed interface Command {
                     UserImportCommand,
                     RestoreCommand,
                     ScanCommand,
+                    RecoverGroup,
                     SetSite,
                     UpdateRegistry {
         /// As [Command#origin].

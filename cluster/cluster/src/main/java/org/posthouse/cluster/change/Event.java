@@ -35,6 +35,7 @@ public sealed interface Event {
             permits AccessEvent,
                     AcmeChanged,
                     AddressingEvent,
+                    GroupRecovered,
                     MailFlowEvent,
                     MailPropertySet,
                     ProviderEvent,
@@ -421,7 +422,7 @@ public sealed interface Event {
             case FailoverCounted _, FailoversForgotten _, OfDisk _, OfDirectory _, OfFrontEnd _ -> List.of();
             case AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _, MailPropertySet _ -> List.of();
             case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _, SiteSet _ -> List.of();
-            case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _ -> List.of();
+            case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _, GroupRecovered _ -> List.of();
         };
     }
 

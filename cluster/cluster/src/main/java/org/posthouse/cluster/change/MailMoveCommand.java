@@ -55,7 +55,10 @@ public sealed interface MailMoveCommand extends Command.Family {
         public SettleMoves renamed(UnaryOperator<String> by) {
             SortedMap<String, String> renamed = new TreeMap<>(homes);
             renamed.replaceAll((_, server) -> by.apply(server));
-            return new SettleMoves(renamed, aliases, MailMoves.renamed(new RegistryUpdated(writes, ""), by).writes());
+            return new SettleMoves(
+                    renamed,
+                    aliases,
+                    MailMoves.renamed(new RegistryUpdated(writes, ""), by).writes());
         }
     }
 

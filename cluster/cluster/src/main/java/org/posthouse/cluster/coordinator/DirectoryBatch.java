@@ -17,6 +17,7 @@ import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
+import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
@@ -77,6 +78,7 @@ public final class DirectoryBatch {
                     case AddressingCommand.SetSendRight _ -> OTHER;
                     case AddressingCommand.SetHourlyLimit _, AddressingCommand.ReportHourlyLimit _ -> OTHER;
                     case Command.Internal _, Command.OfGroup _, Command.OfResource _, Command.OfNode _ -> OTHER;
+                    case RecoverGroup _ -> OTHER;
                     case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;
                     case AccessCommand _, AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> OTHER;
                     case PublicAddressCommand _, RestoreCommand _, ScanCommand _, UpdateRegistry _ -> OTHER;

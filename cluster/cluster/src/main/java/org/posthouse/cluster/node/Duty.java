@@ -14,11 +14,16 @@ public sealed interface Duty {
     /// Join the running group with an empty folder, under this incarnation; what is left of an older one goes.
     record Join(String group, int incarnation) implements Duty {}
 
+    /// Become the only member of a recovered group, under this incarnation.
+    ///
+    /// @param empty whether to begin empty, or else with the replica here
+    record Recover(String group, int incarnation, boolean empty) implements Duty {}
+
     /// Close the membership and delete its folder: the group goes on without this node.
     record Leave(String group, String reason) implements Duty {}
 
-    /// Close the membership in the storage group of a virtual server that was deleted, and put its folder aside. Like
-    /// [Reconfigure] it is carried out only if a freshly fetched image says the same.
+    /// Close the membership in a storage group that was deleted, or recovered without it, and put its folder
+    /// aside. Like [Reconfigure] it is carried out only if a freshly fetched image says the same.
     record PutAside(String group, String reason) implements Duty {}
 
     /// Nothing is held here any more of a virtual server that was deleted: tell the coordinator.

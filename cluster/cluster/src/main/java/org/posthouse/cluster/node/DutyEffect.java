@@ -33,6 +33,9 @@ public sealed interface DutyEffect {
     /// Delete what is left of an older replica, remember the new one, then join the group empty.
     record Join(String group, int incarnation, boolean witness) implements DutyEffect {}
 
+    /// Make the replica the only member of its group, remember its new incarnation, then open it.
+    record Recover(String group, Seat self, boolean empty) implements DutyEffect {}
+
     /// Close the replica, delete it, then forget it.
     record Leave(String group) implements DutyEffect {}
 

@@ -153,6 +153,9 @@ public final class DutyMachine {
                 case Duty.Form form ->
                     node.replicas().containsKey(name) ? then(new DutyEffect.PutAside(name)) : form(form, node);
                 case Duty.Join _ -> then(new DutyEffect.CheckDisk(name));
+                case Duty.Recover recover ->
+                    then(new DutyEffect.Recover(
+                            name, new Seat(node.node(), recover.incarnation(), true, 1), recover.empty()));
                 case Duty.Leave _ -> then(new DutyEffect.Leave(name));
                 case Duty.ReportLost _ -> then(new DutyEffect.FindReplica(name));
                 case Duty.ReportPutAside aside ->
@@ -196,6 +199,7 @@ public final class DutyMachine {
                 case DutyEffect.Log _ -> Optional.empty();
                 case DutyEffect.Form _,
                         DutyEffect.Join _,
+                        DutyEffect.Recover _,
                         DutyEffect.Leave _,
                         DutyEffect.PutAside _,
                         DutyEffect.Release _,

@@ -135,6 +135,11 @@ public final class NodeDecisions {
         if (server == null) {
             return deleted(image, local, group, state);
         }
+        return RecoveryDuties.duty(image, local, group).or(() -> replicaDuty(image, local, group, held));
+    }
+
+    private static Optional<Duty> replicaDuty(ClusterImage image, Local local, String group, SortedSet<String> held) {
+        LocalGroup state = local.groups().get(group);
         ReplicaSet set = image.replicas(group).orElseThrow();
         Optional<Replica> own = set.of(local.node(), local.incarnation(), false);
         if (own.isEmpty()) {

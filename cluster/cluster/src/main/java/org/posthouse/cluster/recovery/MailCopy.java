@@ -48,13 +48,16 @@ public record MailCopy(
     /// Positive if this copy of the same mail is the newer.
     int compareAge(MailCopy other) {
         int ahead = modSeqs.entrySet().stream()
-                .mapToInt(each -> Long.signum(each.getValue() - other.modSeqs.getOrDefault(each.getKey(), each.getValue())))
+                .mapToInt(each ->
+                        Long.signum(each.getValue() - other.modSeqs.getOrDefault(each.getKey(), each.getValue())))
                 .sum();
         if (ahead != 0) {
             return ahead;
         }
         boolean arriving = state == State.ARRIVED || other.state == State.ARRIVED;
-        return arriving || attempt == other.attempt ? state.compareTo(other.state) : Long.compare(attempt, other.attempt);
+        return arriving || attempt == other.attempt
+                ? state.compareTo(other.state)
+                : Long.compare(attempt, other.attempt);
     }
 
     /// Whether the move of this attempt has ended here, with the deleted mail handed over.

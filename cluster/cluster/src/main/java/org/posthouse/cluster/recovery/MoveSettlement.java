@@ -62,8 +62,8 @@ public final class MoveSettlement {
         return Optional.of(command).filter(_ -> changes);
     }
 
-    /// @param copies by storage group, of all that have answered
-    public void settle(Scope scope, SortedMap<String, MailCopy> copies) {
+    /// @param copies by storage group in order, of all that have answered
+    public void settle(Scope scope, Map<String, MailCopy> copies) {
         Optional<MailMove> move = MailMoves.find(image, MailMove.key(scope.owner(), scope.folder()));
         Optional<String> home = Optional.ofNullable(users.get(scope.owner())).map(User::virtualServer);
         Optional<MailMove> open = move.filter(found -> !found.phase().ended());
@@ -99,7 +99,7 @@ public final class MoveSettlement {
     }
 
     private static Optional<String> newest(
-            SortedMap<String, MailCopy> copies, Optional<String> home, Optional<MailMove> move) {
+            Map<String, MailCopy> copies, Optional<String> home, Optional<MailMove> move) {
         List<String> holders = copies.keySet().stream()
                 .filter(group -> copies.get(group).holdsMail())
                 .toList();
@@ -121,7 +121,7 @@ public final class MoveSettlement {
     }
 
     /// Where a user goes on whose mail no store holds. A partial copy is not given up for that if it can be helped.
-    private static Optional<String> emptyHome(SortedMap<String, MailCopy> copies, String home, Optional<MailMove> move) {
+    private static Optional<String> emptyHome(Map<String, MailCopy> copies, String home, Optional<MailMove> move) {
         if (!copies.containsKey(home)) {
             return Optional.empty(); // The user's mail is deferred until that server is restored.
         }
@@ -132,7 +132,7 @@ public final class MoveSettlement {
     }
 
     /// The source of a move that had switched, and can be checked and dropped as usual.
-    private static Optional<String> frozenSource(SortedMap<String, MailCopy> copies, String winner) {
+    private static Optional<String> frozenSource(Map<String, MailCopy> copies, String winner) {
         MailCopy target = copies.get(winner);
         return copies.entrySet().stream()
                 .filter(each -> target.state() == State.HERE
@@ -177,13 +177,24 @@ public final class MoveSettlement {
                 .orElse(scope.folder().isEmpty() ? scope.owner() : scope.folder());
         MailMove.Progress progress = move.map(MailMove::progress).orElse(MailMove.Progress.NONE);
         return new MailMove(
-                scope.owner(), scope.folder(), name, from, to, Phase.CHECKING, target.attempt(), false, false, 0, progress);
+                scope.owner(),
+                scope.folder(),
+                name,
+                from,
+                to,
+                Phase.CHECKING,
+                target.attempt(),
+                false,
+                false,
+                0,
+                progress);
     }
 
-    private MailMove ended(MailMove move, Optional<String> newest, SortedMap<String, MailCopy> copies) {
+    private MailMove ended(MailMove move, Optional<String> newest, Map<String, MailCopy> copies) {
         boolean arrived = newest.filter(move.to()::equals).isPresent();
         boolean stayed = newest.filter(move.from()::equals).isPresent();
-        boolean dropped = copies.containsKey(move.from()) && copies.get(move.from()).state() == State.ELSEWHERE;
+        boolean dropped =
+                copies.containsKey(move.from()) && copies.get(move.from()).state() == State.ELSEWHERE;
         boolean stands =
                 switch (move.phase()) {
                     case WAITING -> stayed;

@@ -1,5 +1,6 @@
 package org.posthouse.cluster.recovery;
 
+import java.util.Optional;
 import java.util.Set;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
@@ -14,7 +15,16 @@ public final class RecoveredGroups {
     /// Where a recovered group gets its one replica from. The names are stored.
     public enum Source {
         /// `cluster recover` has made it while the node was stopped.
-        STOPPED_NODE
+        STOPPED_NODE,
+        /// The node of the one voter makes it from the replica that it has.
+        SURVIVOR,
+        /// That node makes an empty one.
+        NOTHING
+    }
+
+    /// Empty unless the group is being recovered.
+    public static Optional<Source> source(ClusterImage image, String group) {
+        return image.registry().get(TABLE, group).map(entry -> Source.valueOf(entry.value()));
     }
 
     public static Set<String> all(ClusterImage image) {

@@ -15,8 +15,8 @@ import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMove.Phase;
 import org.posthouse.cluster.moves.MailMoves;
-import org.posthouse.cluster.moves.MoveSteps.Step;
 import org.posthouse.cluster.moves.MoveSteps;
+import org.posthouse.cluster.moves.MoveSteps.Step;
 
 /// What the cluster allows while a user moves.
 class MailMovesTest {

@@ -51,6 +51,14 @@ public record BackupOptions(
 
             BackupOptions options) {
 
+        /// Without any option.
+        static final From SET_UP = new From(
+                Optional.empty(),
+                new BackupOptions(
+                        Optional.empty(),
+                        Optional.empty(),
+                        new BucketOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())));
+
         BackupResult run(Invocation call, Function<ClusterImage, BackupRequest.Job> job) throws IOException {
             return options.run(call, location, options.key(), job.apply(call.image()));
         }

@@ -9,6 +9,7 @@ import static org.posthouse.operations.Op.Trait.TASK;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.backup.BackupRequest;
@@ -24,6 +25,7 @@ import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.Topic;
 import org.posthouse.services.text.Since;
+import org.posthouse.wire.LogText;
 
 @Topic(
         name = "restore",
@@ -42,6 +44,26 @@ public final class RestoreOperations {
 
     private static final String WHERE =
             "If its place has no mail, it goes there; otherwise below a new folder 'Restored DATE'.";
+
+    /// The newest restore point of the backup that is set up.
+    public static String newestPoint(Invocation call) throws IOException {
+        return BackupOptions.From.SET_UP.run(call, _ -> new BackupRequest.ListPoints()).points().stream()
+                .max(Comparator.comparingLong(point -> point.seconds()))
+                .orElseThrow(() -> Failures.refused("the backup has no restore point"))
+                .id();
+    }
+
+    /// As `restore server --in-place`, as a part of another operation.
+    public static void restoreInPlace(Invocation call, String server) throws IOException {
+        BackupResult result = BackupOptions.From.SET_UP.run(
+                call, _ -> new BackupRequest.RestoreServer(Long.MAX_VALUE, Place.IN_PLACE, server));
+        call.say(LogText.escaped(result.summary()));
+        result.notes().forEach(note -> call.say(LogText.escaped(note)));
+        if (!result.problems().isEmpty()) {
+            call.incomplete("not all mail was restored: "
+                    + LogText.escaped(result.problems().getFirst()));
+        }
+    }
 
     /// Which restore point.
     public record When(

@@ -99,7 +99,8 @@ public final class ApplyEntry {
         meta.generation++;
         meta.closedVersion = 0;
         meta.open = false;
-        long lostSeconds = (meta.timeMillis - Meta.decode(work.index.get(Keys.meta())).timeMillis) / 1000;
+        byte[] before = work.index.get(Keys.meta()); // An empty store has none, and skips as far as it can.
+        long lostSeconds = (meta.timeMillis - (before == null ? 0 : Meta.decode(before).timeMillis)) / 1000;
         if (entry.origin() == 0) {
             ArticleNumbers.skipInFolders(work, lostSeconds);
             ArticleNumbers.skipInMemos(work, lostSeconds);

@@ -79,7 +79,9 @@ public record StoredCopy(
     ///
     /// @param attempt above all from before the recovery; nothing is done once a later move has begun
     public static void serve(MailStore store, MoveScope scope, long attempt) {
-        for (StoredCopy copy = read(store.source(), scope); copy.mark.attempt() <= attempt; copy = read(store.source(), scope)) {
+        for (StoredCopy copy = read(store.source(), scope);
+                copy.mark.attempt() <= attempt;
+                copy = read(store.source(), scope)) {
             MoveMark mark = copy.mark;
             if (mark.state() == MoveMark.State.HERE && !copy.unfinished) {
                 return;
@@ -89,7 +91,10 @@ public record StoredCopy(
                 case FROZEN -> MoveEnding.execute(store, scope, attempt, Signal.THAW);
                 case ELSEWHERE ->
                     MoveEnding.execute(
-                            store, scope, copy.unfinished ? mark.attempt() : attempt, copy.unfinished ? Signal.DROP : Signal.EXPECT);
+                            store,
+                            scope,
+                            copy.unfinished ? mark.attempt() : attempt,
+                            copy.unfinished ? Signal.DROP : Signal.EXPECT);
                 case INCOMING -> MoveEnding.execute(store, scope, mark.attempt(), copy.towardsActivation(store));
             }
         }
@@ -107,7 +112,9 @@ public record StoredCopy(
     ///
     /// @param attempt as for [#serve]
     public static void delete(MailStore store, MoveScope scope, long attempt) {
-        for (StoredCopy copy = read(store.source(), scope); copy.mark.attempt() <= attempt; copy = read(store.source(), scope)) {
+        for (StoredCopy copy = read(store.source(), scope);
+                copy.mark.attempt() <= attempt;
+                copy = read(store.source(), scope)) {
             MoveMark mark = copy.mark;
             if (mark.state() == MoveMark.State.ELSEWHERE && !copy.unfinished) {
                 return;

@@ -36,6 +36,9 @@ final class Accidents {
         all.add(new TwoNodesDead());
 
         // Recoveries
+        all.add(new LostMajority());
+        all.add(new LostReplicas());
+        all.add(new SwitchAfterMove());
 
         // Snapshots and clones of nodes
 

@@ -1,0 +1,121 @@
+package org.posthouse.cluster.recovery;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.GroupState;
+import org.posthouse.cluster.Node;
+import org.posthouse.cluster.Quorum;
+import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.Witness;
+import org.posthouse.cluster.change.Decision;
+import org.posthouse.cluster.change.GroupRecovered;
+import org.posthouse.cluster.change.RecoverGroup;
+import org.posthouse.cluster.change.RegistryUpdated;
+import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.coordinator.GroupDecisions;
+import org.posthouse.cluster.coordinator.Room;
+
+/// One virtual server that has lost its majority goes on with one replica, while the cluster runs.
+///
+/// That replica takes a new incarnation, so nothing that the old ones send reaches it. They are noted as
+/// [Node#remains], so each node sets its own aside when it returns.
+public final class GroupRecovery {
+    private static final Facts NOTHING_HEARD = new Facts(new TreeMap<>(), 0, false);
+
+    private GroupRecovery() {}
+
+    /// Why a virtual server must not be recovered; empty if it may.
+    public static Optional<String> objection(ClusterImage image, VirtualServer server) {
+        String name = server.name();
+        if (server.shared().isPresent()) {
+            return Optional.of(name + " keeps its mail in a shared folder, and has no replicas to recover from");
+        }
+        if (!server.formed()) {
+            return Optional.of(name + " was never online, so it has no mail: delete it and create it again");
+        }
+        if (Quorum.held(image, NOTHING_HEARD, name)) {
+            return Optional.of("a majority of the replicas of " + name + " is up, so it needs no recovery;"
+                    + " see 'posthouse status'");
+        }
+        return image.featureLevel() < ClusterImage.ACCIDENTS_LEVEL
+                ? Optional.of("one virtual server can be recovered only after 'posthouse upgrade --finish';"
+                        + " until then use 'posthouse cluster recover'")
+                : Optional.empty();
+    }
+
+    /// The replicas with mail whose nodes are up.
+    public static List<Replica> survivors(ClusterImage image, VirtualServer server) {
+        return server.replicas().replicas().stream()
+                .filter(replica ->
+                        Quorum.lives(image, NOTHING_HEARD, server.name(), replica) && !Witness.is(image, replica))
+                .toList();
+    }
+
+    public static Decision decide(ClusterImage image, RecoverGroup command) {
+        VirtualServer server = image.virtualServers().get(command.virtualServer());
+        if (server == null) {
+            return GroupDecisions.noServer(image, command.virtualServer());
+        }
+        Optional<String> objection = objection(image, server);
+        if (objection.isPresent()) {
+            return Coordinator.refused(objection.get());
+        }
+        List<Replica> survivors = survivors(image, server);
+        boolean empty = command.survivor().isEmpty();
+        if (empty && survivors.stream().anyMatch(replica -> replica.role() != Replica.Role.ADDING)) {
+            return Coordinator.refused("a replica of " + server.name() + " is up: recover from that");
+        }
+        Optional<String> node = empty
+                ? image.nodes().values().stream()
+                        .filter(each -> each.up() && each.takes() && server.allows(each.name()))
+                        .map(Node::name)
+                        .min(Comparator.comparing(name -> !Room.on(image, name, server)))
+                : survivors.stream()
+                        .map(Replica::node)
+                        .filter(command.survivor()::equals)
+                        .findFirst();
+        if (node.isEmpty()) {
+            return Coordinator.refused(
+                    empty
+                            ? "no node that is up may own " + server.name() + ": add one, or change its possible-owners"
+                            : "node " + command.survivor() + " is down or has no replica of " + server.name());
+        }
+        var event = new GroupRecovered(server.name(), node.get(), empty);
+        return Coordinator.decided(event, event.told().orElseThrow());
+    }
+
+    public static ClusterImage apply(ClusterImage before, GroupRecovered event, long version, long at) {
+        VirtualServer server = before.virtualServers().get(event.virtualServer());
+        List<Replica> old = new ArrayList<>(server.replicas().replicas());
+        server.replicas().change().ifPresent(change -> old.addAll(change.removed()));
+        ClusterImage image = before;
+        for (Replica replica : old) {
+            Node node = image.nodes().get(replica.node());
+            var remains = new Node.Remains(server.name(), replica.incarnation());
+            boolean goesOn = !event.empty() && replica.node().equals(event.node());
+            if (node != null && !goesOn && !node.remains().contains(remains)) {
+                image = image.node(node.keeping(remains));
+            }
+        }
+        Node node = image.nodes().get(event.node());
+        var alone = new Replica(node.name(), node.newestIncarnation() + 1, Replica.Role.VOTER);
+        boolean owns = node.takes() && server.allows(node.name()) && Room.on(image, node.name(), server);
+        String reason = "it was recovered on " + node.name();
+        image = image.node(node.incarnations(node.incarnation(), alone.incarnation(), node.clusterIncarnation()))
+                .virtualServer(server.inGeneration(version)
+                        .move(Optional.empty())
+                        .replicas(new ReplicaSet(List.of(alone), Optional.empty()))
+                        .permitted(new VirtualServer.Permission(
+                                owns ? node.name() : "", Optional.empty(), version, at, reason))
+                        .state(GroupState.PENDING, reason, new TreeMap<>()));
+        var source = event.empty() ? RecoveredGroups.Source.NOTHING : RecoveredGroups.Source.SURVIVOR;
+        return new RegistryUpdated(List.of(RecoveredGroups.add(server.name(), source)), "").applyTo(image, version, at);
+    }
+}

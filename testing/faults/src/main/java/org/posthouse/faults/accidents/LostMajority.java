@@ -1,0 +1,40 @@
+package org.posthouse.faults.accidents;
+
+import java.io.IOException;
+import java.util.List;
+
+/// Two of three nodes are destroyed while the third is down, so that it lacks mail which a client has seen.
+final class LostMajority implements Accident {
+    @Override
+    public String name() {
+        return "lost-majority";
+    }
+
+    @Override
+    public Needs needs() {
+        return Needs.of(3, 1).alone();
+    }
+
+    @Override
+    public List<String> pages() {
+        return List.of("recovery");
+    }
+
+    @Override
+    public void happen(Scene scene) throws IOException {
+        long stopped = System.nanoTime();
+        scene.room().stop("n1");
+        scene.awaitMail();
+        UidWitness client = UidWitness.see(scene, "user1@example.org");
+        scene.cluster().kill("n2");
+        scene.cluster().kill("n3");
+        scene.excuse(stopped, System.nanoTime(), _ -> true);
+
+        scene.type("n1", "cluster recover --yes --reason fire");
+        scene.room().start("n1");
+        scene.awaitMail();
+        client.expectNotReused(scene);
+        scene.cluster().rebuild("n2");
+        scene.cluster().rebuild("n3");
+    }
+}

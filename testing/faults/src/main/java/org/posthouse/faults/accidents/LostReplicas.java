@@ -1,0 +1,137 @@
+package org.posthouse.faults.accidents;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.RunningCluster;
+
+/// In a cluster of five, a virtual server loses two replicas while the third is behind. Later it loses all three.
+final class LostReplicas implements Accident {
+    private static final String SERVER = "vs2";
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @Override
+    public String name() {
+        return "lost-replicas";
+    }
+
+    @Override
+    public Needs needs() {
+        return Needs.of(5, 2).alone();
+    }
+
+    @Override
+    public List<String> pages() {
+        return List.of("recovery");
+    }
+
+    @Override
+    public void happen(Scene scene) throws IOException {
+        var homes = scene.cluster().users();
+        Predicate<String> itsUsers = user -> SERVER.equals(homes.get(user));
+        for (String server : List.of("vs1", SERVER)) {
+            var _ = scene.cluster().command("group", "prop", server, "room=stack 2");
+        }
+        for (String node : List.of("n4", "n5")) { // So vs1 has its majority elsewhere.
+            var _ = scene.cluster().command("move", "vs1", node);
+        }
+        fromSurvivor(scene, itsUsers);
+        var _ = scene.awaitWell();
+        fromBackup(scene, itsUsers);
+    }
+
+    private static List<String> holders(ClusterStatus status, String server) {
+        return status.virtualServer(server).orElseThrow().replicas().stream()
+                .map(ClusterStatus.Replica::node)
+                .toList();
+    }
+
+    private static void fromSurvivor(Scene scene, Predicate<String> itsUsers) throws IOException {
+        ClusterStatus before = scene.awaitWell();
+        ClusterStatus.VirtualServer server = before.virtualServer(SERVER).orElseThrow();
+        List<String> lost = List.of(server.owner(), server.heir());
+        String survivor = holders(before, SERVER).stream()
+                .filter(node -> !lost.contains(node))
+                .findFirst()
+                .orElseThrow();
+        scene.report()
+                .expect(
+                        scene.attempt("n1", "group recover " + SERVER + " --yes")
+                                        .status()
+                                != 0,
+                        "a healthy virtual server is not recovered");
+        long stopped = System.nanoTime();
+        scene.room().stop(survivor);
+        scene.awaitMail();
+        UidWitness client = UidWitness.see(scene, "user2@example.org");
+        for (String node : lost) {
+            scene.cluster().kill(node);
+        }
+        scene.excuse(stopped, System.nanoTime(), itsUsers);
+        scene.room().start(survivor);
+        var _ = scene.cluster()
+                .await(
+                        SERVER + " has one replica",
+                        LIMIT,
+                        now -> now.node(survivor).up()
+                                && lost.stream()
+                                        .noneMatch(node -> now.node(node).up()));
+        scene.awaitMail("vs1");
+        String other =
+                scene.cluster().status().virtualServer("vs1").orElseThrow().epoch();
+
+        scene.report()
+                .expect(scene.type("n1", "group recover " + SERVER).contains("LOST is"), "it says what would be lost");
+        scene.type("n1", "group recover " + SERVER + " --yes");
+        scene.awaitMail();
+        client.expectNotReused(scene);
+        scene.report()
+                .expect(
+                        scene.cluster()
+                                .status()
+                                .virtualServer("vs1")
+                                .orElseThrow()
+                                .epoch()
+                                .equals(other),
+                        "vs1 is not disturbed");
+        for (String node : lost) {
+            scene.room().start(node);
+        }
+    }
+
+    private static void fromBackup(Scene scene, Predicate<String> itsUsers) throws IOException {
+        Path backup = scene.cluster().folder().resolve("backup");
+        String key = scene.cluster().folder().resolve("backup.key").toString();
+        var _ = scene.cluster()
+                .command("backup", "setup", "--to", backup.toString(), "--every", "never", "--key-file", key);
+        var _ = scene.cluster().command("backup", "confirm-key", "--key-file", key);
+        long saved = System.nanoTime();
+        var _ = scene.cluster().command("backup", "run");
+        List<String> holders = holders(scene.cluster().status(), SERVER);
+        for (String node : holders) {
+            scene.cluster().kill(node);
+        }
+        scene.excuse(saved, System.nanoTime(), itsUsers);
+        for (String node : holders) {
+            RunningCluster.delete(scene.room().folder(node).resolve("node/raft/" + SERVER));
+            RunningCluster.delete(scene.room().folder(node).resolve("node/store/" + SERVER));
+            scene.room().start(node);
+        }
+        var _ = scene.cluster()
+                .await(
+                        SERVER + " has no replica",
+                        LIMIT,
+                        now -> holders.stream().allMatch(node -> now.node(node).up())
+                                && now.virtualServer(SERVER)
+                                        .orElseThrow()
+                                        .reason()
+                                        .contains("only 0 of"));
+        scene.report()
+                .expect(
+                        scene.type("n1", "group recover " + SERVER + " --yes").contains("from the backup"),
+                        "it is restored from the backup");
+    }
+}
