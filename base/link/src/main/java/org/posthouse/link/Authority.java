@@ -164,8 +164,7 @@ public final class Authority {
     /// Refuses an outdated copy of the cluster's authority.
     ///
     /// @param tls a folder of [PeerIdentity]'s files, which may be missing
-    /// @throws IOException if that trusts an authority of the same name which is neither this nor one it has
-    // replaced
+    /// @throws IOException if that trusts another authority of the same name, which this one has not replaced
     public static void requireCurrent(Path folder, Path tls) throws IOException {
         if (Files.exists(tls.resolve(PeerIdentity.TRUST_FILE))) {
             X509Certificate given = open(folder).certificate();
