@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Audit;
@@ -167,8 +168,10 @@ public final class NodeProcess {
     }
 
     /// Runs until the process is told to end.
-    public static void run(NodeSetup setup) throws IOException, InterruptedException {
-        awaitEnd(setup, new NodeProcess(setup, Optional.empty()).startAsProcess(), () -> {});
+    public static void run(NodeSetup setup, Consumer<NodeAgent> begun) throws IOException, InterruptedException {
+        NodeAgent agent = new NodeProcess(setup, Optional.empty()).startAsProcess();
+        begun.accept(agent);
+        awaitEnd(setup, agent, () -> {});
     }
 
     /// The same, started by a third-party cluster service.

@@ -86,6 +86,7 @@ public final class NodeAgent implements AutoCloseable {
     private final ReplicaChecks checks;
     private final Rollbacks rollbacks;
     private final TypeDeclaration declaration;
+    private final PeerAddresses addresses;
     private final LinkServer server;
     private final RatisHost host;
     private final StoreMemory memory;
@@ -128,6 +129,7 @@ public final class NodeAgent implements AutoCloseable {
         cluster = new ClusterMember(settings, host, remembered, links, heartbeats, leases, this::changed);
         servers = new HostedServers(surroundings(bodies), types);
         checks = new ReplicaChecks(links, servers, rollbacks.forks());
+        addresses = new PeerAddresses(settings, links, host.rpc(), cluster);
         declaration = new TypeDeclaration(settings.node(), types, cluster);
         DutyWorker worker = new DutyWorker(settings, servers, cluster, leases, name -> leaving.accept(name));
         duties = new Duties(this::followImage, this::view, worker);
@@ -219,6 +221,7 @@ public final class NodeAgent implements AutoCloseable {
         services.register(ReplicaChecks.KIND, LinkServices::nodes, checks);
         services.register(BodyTransfer.KIND, LinkServices::nodes, bodies);
         rollbacks.register(services);
+        addresses.register(services);
         services.register(Leases.KIND, LinkServices::nodes, leases);
         services.register(
                 Evidence.KIND, LinkServices::nodesAndOperators, new Evidence(settings.folder(), settings.node()));
@@ -246,9 +249,9 @@ public final class NodeAgent implements AutoCloseable {
 
     private void run() {
         rollbacks.start();
-        linkTo(settings.peers());
         cluster.replica().listen(this::imageChanged);
         links.listen(new Neighbours());
+        seekNodes(settings.peers());
         disk.start();
         heartbeats.start(rollbacks.watch()::vouchedBy);
         Thread.ofPlatform().daemon().name("cluster-group").start(cluster::begin);
@@ -313,18 +316,14 @@ public final class NodeAgent implements AutoCloseable {
         if (image.version() != before.version()) {
             followed = image;
             servers.follow(before, image);
-            Map<String, InetSocketAddress> peers = new TreeMap<>();
-            image.nodes().forEach((name, node) -> peers.put(name, new InetSocketAddress(node.host(), node.linkPort())));
-            linkTo(peers);
         }
+        addresses.follow(image);
         declaration.follow(image);
     }
 
-    private void linkTo(Map<String, InetSocketAddress> nodes) {
-        Map<String, InetSocketAddress> peers = new TreeMap<>();
-        nodes.forEach((node, address) -> peers.put("node:" + node, address));
-        peers.remove("node:" + settings.node());
-        links.peers(peers);
+    /// Also seeks the other nodes at these addresses, which this machine's settings have.
+    public void seekNodes(Map<String, InetSocketAddress> nodes) {
+        addresses.configure(nodes);
     }
 
     private NodeView view() {

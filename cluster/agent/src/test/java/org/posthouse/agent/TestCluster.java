@@ -124,6 +124,13 @@ final class TestCluster implements AutoCloseable {
         start(name);
     }
 
+    /// Gives a stopped node another address. Only nodes that start from now on are told of it.
+    void move(String name, String host) {
+        machines.replaceAll(node -> node.name().equals(name)
+                ? new FirstPlan.PlannedNode(name, host, node.replicationPort(), node.linkPort(), "", node.witness())
+                : node);
+    }
+
     void startAll() throws IOException {
         for (FirstPlan.PlannedNode node : plan.nodes()) {
             start(node.name());

@@ -20,12 +20,14 @@ import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.change.MailFlowEvent;
 import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.MailPropertySet;
+import org.posthouse.cluster.change.NodeAddressChanged;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.ProviderEvent;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.PublicAddressEvent;
 import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.change.RegistryUpdated;
+import org.posthouse.cluster.change.ReportAddress;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.RestoreEvent;
 import org.posthouse.cluster.change.ScanCommand;
@@ -174,6 +176,7 @@ public final class GroupNames {
             case Command.CreateCluster _ -> command;
             // Where nodes give these, they name no virtual server.
             case AccessCommand _, AcmeCommand _, AddressingCommand _, MailFlowCommand _ -> command;
+            case ReportAddress _ -> command;
             case PublicAddressCommand _, SetSite _, UserImportCommand _, UpdateRegistry _ -> command;
             case MailMoveCommand.SettleMoves c -> c.renamed(this::name);
             case MailMoveCommand _ -> command; // A node names a move by its key.
@@ -274,7 +277,7 @@ public final class GroupNames {
             case Event.AliasPut _, Event.AliasRemoved _, Event.DomainSet _ -> event;
             case Event.ClusterPropertySet _, Event.Validated _ -> event;
             case Event.OfFrontEnd _, AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _ -> event;
-            case MailPropertySet _, SiteSet _, PublicAddressEvent _ -> event;
+            case MailPropertySet _, NodeAddressChanged _, SiteSet _, PublicAddressEvent _ -> event;
             case RegistryUpdated e -> MailMoves.renamed(e, by);
             // An engine is known by a number; its name is only for the history.
             case ScanEvent.ScanRulesSet _, ScanEvent.EngineReported _ -> event;

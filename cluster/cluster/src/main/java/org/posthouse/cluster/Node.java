@@ -175,6 +175,30 @@ public record Node(
                 far);
     }
 
+    /// At another address.
+    public Node at(String newHost) {
+        return new Node(
+                name,
+                incarnation,
+                newestIncarnation,
+                clusterIncarnation,
+                newHost,
+                replicationPort,
+                linkPort,
+                hardware,
+                state,
+                since,
+                reason,
+                duty,
+                types,
+                remains,
+                witness,
+                disk,
+                tries,
+                site,
+                farCopy);
+    }
+
     /// With what is left of a virtual server that was deleted.
     public Node keeping(Remains more) {
         List<Remains> all = new ArrayList<>(remains);

@@ -79,7 +79,8 @@ final class EntrySender extends GrpcLogAppender {
         readMax = RaftServerConfigKeys.Rpc.requestTimeout(properties);
         lateMillis = server.properties().minRpcTimeoutMs() / 3;
         senders = share().senders();
-        idle = new IdleFollower(this, sent -> senders.lease().accepted(getFollowerId(), sent));
+        idle = new IdleFollower(this, sent -> senders.lease().accepted(getFollowerId(), sent), () -> share().rpc()
+                .address(follower.getPeer()));
     }
 
     private SharedRpc.Share share() {

@@ -91,6 +91,7 @@ public final class SharedRpc implements ServerFactory {
     private final Map<RaftGroupId, GroupName> names = new ConcurrentHashMap<>();
     private volatile PeerGate gate = PeerGate.OPEN;
 
+    private final PeerLocations locations = new PeerLocations();
     private final HeartbeatBatcher batcher;
     private final GrpcServicesImpl grpc;
     private final Duration silentAfter;
@@ -133,6 +134,7 @@ public final class SharedRpc implements ServerFactory {
                     e);
         }
         SharedRpc rpc = new SharedRpc(settings);
+        rpc.locations.open();
         rpc.grpc.start();
         rpc.batcher.start();
         return rpc;
@@ -162,6 +164,17 @@ public final class SharedRpc implements ServerFactory {
 
     int port() {
         return grpc.getInetSocketAddress().getPort();
+    }
+
+    /// Says where a node is, whatever configurations have. Returns at once.
+    ///
+    /// @param port 0 for that of the configurations
+    public void locate(String peer, String host, int port) {
+        locations.locate(peer, host, port).forEach(member -> reconnect(member, Duration.ZERO));
+    }
+
+    String address(RaftPeer peer) {
+        return locations.address(peer);
     }
 
     /// Makes the next call to a peer use a new connection, because the old one may wait long for nothing: gRPC
@@ -241,6 +254,8 @@ public final class SharedRpc implements ServerFactory {
                         grpc.close();
                     } catch (IOException e) {
                         LOG.warn("closing the replication port failed", e);
+                    } finally {
+                        locations.close();
                     }
                 });
         try {
@@ -388,7 +403,7 @@ public final class SharedRpc implements ServerFactory {
 
         @Override
         public void addRaftPeers(Collection<RaftPeer> peers) {
-            grpc.addRaftPeers(peers);
+            grpc.addRaftPeers(peers.stream().map(rpc.locations::byId).toList());
         }
 
         /// A leader that was lost without a word is not waited for as others are. A candidate of a lower priority

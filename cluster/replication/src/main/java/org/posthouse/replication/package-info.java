@@ -138,7 +138,7 @@
 ///   that knows of a commit counts no vote from an empty log. If the leader is lost for good just then (some
 ///   milliseconds after a change, or after the group was formed), and that vote is needed, nobody is elected until the
 ///   leader returns. So such a member never rests ([Senders#mayRest]), and a change is not done before it has heard.
-/// - Known and not closed: the address of a known peer id is not changed before a restart of the process.
+/// - The address of a known peer id is never changed; [PeerLocations] has channels ask where the node is now.
 ///
 /// Ratis logs much: run `org.apache.ratis` at level WARN, and `org.apache.ratis.grpc` at ERROR.
 package org.posthouse.replication;

@@ -19,6 +19,7 @@ import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.RecoverGroup;
+import org.posthouse.cluster.change.ReportAddress;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
@@ -112,6 +113,7 @@ public record CommandRules(Caller caller, ClusterImage image) {
                 Stream.of(Needs.CLUSTER);
             case Command.OfNode _, Command.OfFrontEnd _, Command.SetClusterProperty _ -> Stream.of(Needs.CLUSTER);
             case AcmeCommand _, MailFlowCommand _, MailMoveCommand _, ProviderCommand _ -> Stream.of(Needs.CLUSTER);
+            case ReportAddress _ -> Stream.of(Needs.CLUSTER);
             case PublicAddressCommand _, RestoreCommand _, ScanCommand _, SetSite _ -> Stream.of(Needs.CLUSTER);
         };
     }

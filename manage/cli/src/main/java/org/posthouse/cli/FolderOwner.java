@@ -25,6 +25,11 @@ final class FolderOwner {
         handOver(dir, OperationCatalog.find(command).isEmpty());
     }
 
+    /// Like [#handOver], after a command that has written only settings.
+    static void handOverSettings(Path dir) {
+        handOver(dir, false);
+    }
+
     /// Gives the folder's owner what root has written there.
     static void handOver(Path dir) {
         handOver(dir, true);

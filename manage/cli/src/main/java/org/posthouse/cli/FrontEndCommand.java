@@ -12,6 +12,8 @@ import org.posthouse.link.Join;
 import org.posthouse.link.JoinToken;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Machine;
+import org.posthouse.services.machine.MachineService;
+import org.posthouse.services.machine.OwnAddress;
 import org.posthouse.services.machine.OwnFolder;
 import org.posthouse.wire.Rush;
 import picocli.CommandLine;
@@ -132,6 +134,7 @@ final class FrontEndCommand extends OperatorCommand {
         switch (dir.open()) {
             case Machine machine -> {
                 FolderAccess.requireForFrontEnd(machine);
+                OwnAddress.await(machine, MachineService.FRONT_END);
                 FrontEndProcess.run(
                         machine.frontEnd(),
                         besideNode || Files.exists(machine.frontEndFolder().resolve(SetupFolder.BESIDE_NODE)));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.cluster.change.Command.AddNode;
@@ -11,10 +12,15 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
+import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
+import org.posthouse.services.machine.MachineService;
 import org.posthouse.services.machine.NodeSetup;
+import org.posthouse.services.machine.OwnAddress;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.wire.Rush;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +33,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Manage nodes. In a sample cluster, also kill, freeze, start and stop nodes and front ends.")
 final class NodeCommand extends OperatorCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCommand.class);
+    private static final int EXIT_TO_RESTART = 75; // EX_TEMPFAIL
     private static final Duration TAKEN_OVER_MAX = Duration.ofSeconds(30);
     private static final Duration JOINED_MAX = Duration.ofMinutes(2);
 
@@ -93,6 +101,23 @@ final class NodeCommand extends OperatorCommand {
         machine.write(joined.file());
         return say("This machine is " + joined.file().name() + " of "
                 + joined.welcome().clusterName() + ". Run it:\n  posthouse node run --dir " + machine.dir());
+    }
+
+    @Command(
+            name = "address",
+            mixinStandardHelpOptions = true,
+            description = "Tell this machine the new addresses of nodes. Run it on each machine whose address has"
+                    + " changed; if all have, also on those of front ends and operators. Needs no quorum.")
+    int address(
+            @Mixin DirOption dir,
+            @Parameters(
+                            paramLabel = "NAME=HOST",
+                            arity = "1..*",
+                            description = "A node, or this machine's front end, and its IP address or DNS name.")
+                    Map<String, String> hosts)
+            throws IOException {
+        new AddressChange(dir.machine(), hosts, this::say).run();
+        return CommandLine.ExitCode.OK;
     }
 
     @Command(name = "kill", mixinStandardHelpOptions = true, description = "Simulate a crash (SIGKILL).")
@@ -196,9 +221,13 @@ final class NodeCommand extends OperatorCommand {
         Precedence.take();
         Rush.watch();
         FolderAccess.requireEntry(dir.path());
+        Installation installation = dir.open();
         NodeSetup setup =
-                switch (dir.open()) {
-                    case Machine machine -> machine.node();
+                switch (installation) {
+                    case Machine machine -> {
+                        OwnAddress.await(machine, MachineService.NODE);
+                        yield machine.node();
+                    }
                     case ClusterFolder sample -> {
                         String node = name.orElseThrow(() -> wrong("missing NAME: a node of the sample cluster"));
                         yield known(sample, node).node(node);
@@ -206,8 +235,19 @@ final class NodeCommand extends OperatorCommand {
                 };
         FolderAccess.requireForNode(dir.path(), setup.folder());
         RecoveryJournal.requireNone(setup);
-        NodeProcess.run(setup);
+        NodeProcess.run(setup, agent -> {
+            if (installation instanceof Machine machine) {
+                OwnAddress.watch(
+                        machine, setup, agent.linkAddress().getAddress(), agent::seekNodes, NodeCommand::restart);
+            }
+        });
         return CommandLine.ExitCode.OK;
+    }
+
+    /// Ends the node in order; its service manager starts it again.
+    private static void restart(String reason) {
+        LOG.warn("This node exits, to be started again: {}.", reason);
+        System.exit(EXIT_TO_RESTART);
     }
 
     private ProcessHandle living(ClusterFolder folder, String name) throws IOException {

@@ -143,6 +143,9 @@ final class SetupCommand extends LocalCommand implements Callable<Integer> {
         boolean fresh = machine.nodeFile().isEmpty();
         Optional<FirstUser> first = fresh ? write(folder) : Optional.empty();
         folder.requireNode();
+        if (!fresh) {
+            network.readdress(machine, this::say);
+        }
         folder.finish();
         Machine.NodeFile node = machine.nodeFile().orElseThrow();
         say("This machine is " + (fresh ? "" : "set up already, and stays ") + node.name() + " at " + node.address()

@@ -17,9 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.link.JoinToken;
+import org.posthouse.services.machine.Machine;
+import org.posthouse.services.machine.OwnAddress;
 import picocli.CommandLine.Option;
 
 /// The addresses and ports of a machine that is being set up. All have defaults.
@@ -47,8 +50,8 @@ final class SetupNetwork {
     @Option(
             names = "--address",
             paramLabel = "HOST",
-            description = "This machine's permanent address in the cluster (default: its address on the default"
-                    + " route, or on the route to the cluster).")
+            description = "This machine's address or name in the cluster (default: its address on the default"
+                    + " route, or on the route to the cluster). On a machine that is set up: its new one.")
     private Optional<String> address = Optional.empty();
 
     @Option(
@@ -73,6 +76,16 @@ final class SetupNetwork {
 
     @Option(names = "--no-front-end", description = "Only a node: front ends run on other machines.")
     private boolean noFrontEnd;
+
+    /// On a machine that is set up: changes the node's address if another is given, and says if it has none.
+    void readdress(Machine machine, Consumer<String> say) throws IOException {
+        Machine.NodeFile node = machine.nodeFile().orElseThrow();
+        if (address.isPresent() && !address.get().equals(node.address())) {
+            new AddressChange(machine, Map.of(node.name(), address.get()), say).run();
+        } else {
+            OwnAddress.trouble(node.name(), node.address()).ifPresent(say);
+        }
+    }
 
     boolean frontEnd() {
         return !noFrontEnd;

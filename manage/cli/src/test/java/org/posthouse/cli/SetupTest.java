@@ -212,6 +212,31 @@ class SetupTest {
                 .done();
     }
 
+    void aMachineThatIsSetUpTakesANewAddress() throws Exception {
+        String create = "--cluster acme --domain example.org --user ann --no-check --set outgoing=kept"
+                + " --set name-servers=none" + password;
+        setup(FIRST, create).done();
+        stop();
+        running.clear();
+        Machine machine = new Machine(Files.move(top.resolve(FIRST), top.resolve(SECOND)));
+        Map.of("n1=192.0.2.77", "does not have the address", "n1=0.0.0.0", "others can reach", "n7=" + SECOND, "none")
+                .forEach(
+                        (wrong, said) -> assertThat(Typed.on(Main.commandLine(), machine.dir(), "node address " + wrong)
+                                        .refusal())
+                                .contains(said));
+        assertThat(machine.node().address()).isEqualTo(FIRST);
+
+        assertThat(setup(SECOND, create).done()).contains("n1 is at " + SECOND);
+        try (ImapClient client = ImapClient.connect(new InetSocketAddress(SECOND, base + 3), Wait.PATIENCE);
+                ClusterControl control = ClusterControl.open(machine)) {
+            client.startTls();
+            client.login("ann@example.org", "long-secret");
+            Wait.until(
+                    "the image has the address",
+                    () -> control.image().nodes().get("n1").host().equals(SECOND));
+        }
+    }
+
     @Test
     void aRestoreDefersMailAndLoginsUntilItIsDone() throws Exception {
         ScriptedNames dns = new ScriptedNames();

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The network of a [MachineCluster]: a namespace for each machine, all on one bridge. A machine's name is a letter
 /// (`n` for a node, `f` for a front end, `s` for another site) and a number, which give its address.
@@ -19,9 +22,14 @@ final class MachineNetwork {
     /// RFC 2544 section C.2.2: for measurements, never routed.
     private static final String NETWORKS = "198.18.";
 
+    private static final String WITH_OWN_FILES =
+            "for f in \"$0\"/*; do mount --bind \"$f\" \"/etc/${f##*/}\" || exit; done; exec \"$@\"";
+
     private final OwnBridge bridge;
     private final List<String> machines = new ArrayList<>();
     private final List<String> uplinks = new ArrayList<>();
+    private final Map<String, String> renumbered = new ConcurrentHashMap<>();
+    private final Map<String, Path> ownFiles = new ConcurrentHashMap<>();
 
     MachineNetwork() throws IOException {
         bridge = OwnBridge.add("ph", NETWORKS);
@@ -67,7 +75,27 @@ final class MachineNetwork {
 
     /// What a command begins with to run on a machine.
     List<String> enter(String machine) {
-        return List.of("ip", "netns", "exec", namespace(machine));
+        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", namespace(machine)));
+        Optional.ofNullable(ownFiles.get(machine))
+                .ifPresent(
+                        etc -> line.addAll(List.of("unshare", "--mount", "sh", "-c", WITH_OWN_FILES, etc.toString())));
+        return line;
+    }
+
+    /// For programs that start on the machine from now on, the files in this folder stand in for those of `/etc`.
+    void useFiles(String machine, Path etc) {
+        ownFiles.put(machine, etc);
+    }
+
+    /// Replaces the machine's address. Its neighbours forget who had which.
+    void renumber(String machine, String address) throws IOException {
+        var _ = ip("-n", namespace(machine), "addr", "flush", "dev", "eth0");
+        var _ = ip("-n", namespace(machine), "addr", "add", address + "/24", "dev", "eth0");
+        renumbered.put(machine, address);
+        var _ = ip("neigh", "flush", "dev", bridge.name());
+        for (String each : machines) {
+            var _ = ip("-n", namespace(each), "neigh", "flush", "dev", "eth0");
+        }
     }
 
     /// @param state `up` or `down`
@@ -84,7 +112,7 @@ final class MachineNetwork {
 
     String address(String machine) {
         int first = machine.startsWith("f") ? FIRST_FRONT_END : machine.startsWith("s") ? FIRST_SITE : FIRST_HOST;
-        return bridge.network() + (first + Integer.parseInt(machine.substring(1)));
+        return renumbered.getOrDefault(machine, bridge.network() + (first + Integer.parseInt(machine.substring(1))));
     }
 
     /// That of this process.

@@ -40,6 +40,23 @@ public final class MachineRoom {
         return cluster.network.address(machine);
     }
 
+    /// The address of this process on the machines' network.
+    public String ownAddress() {
+        return cluster.network.ownAddress();
+    }
+
+    /// Gives the machine another address in place of its own, whether or not it is running.
+    public void renumber(String machine, String address) throws IOException {
+        cluster.network.renumber(machine, address);
+    }
+
+    /// Gives the machine a file of its own in `/etc`, from its next start on. Later changes count at once.
+    public void writeEtc(String machine, String file, String text) throws IOException {
+        Path etc = Files.createDirectories(cluster.folder().resolve(machine + "-etc"));
+        Files.writeString(etc.resolve(file), text);
+        cluster.network.useFiles(machine, etc);
+    }
+
     /// Everything that the machine's node or front end has logged.
     public String log(String machine) throws IOException {
         return new String(Files.readAllBytes(cluster.folder().resolve(machine + ".log")), StandardCharsets.UTF_8);

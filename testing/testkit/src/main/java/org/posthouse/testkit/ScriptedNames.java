@@ -41,7 +41,12 @@ public final class ScriptedNames implements AutoCloseable {
     private volatile boolean silentOnTcp;
 
     public ScriptedNames() throws IOException {
-        tcp = new ServerSocket(0, 10, InetAddress.ofLiteral("127.0.0.1")); // fewer ports are taken of UDP
+        this("127.0.0.1", 0);
+    }
+
+    /// On another address of this machine; `resolv.conf` needs port 53.
+    public ScriptedNames(String address, int port) throws IOException {
+        tcp = new ServerSocket(port, 10, InetAddress.ofLiteral(address)); // fewer ports are taken of UDP
         udp = new DatagramSocket(tcp.getLocalSocketAddress());
         Thread.ofVirtual().start(this::answerPackets);
         Thread.ofVirtual().start(this::answerStreams);

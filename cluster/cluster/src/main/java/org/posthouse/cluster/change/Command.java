@@ -30,6 +30,7 @@ public sealed interface Command {
                     ProviderCommand,
                     PublicAddressCommand,
                     UserImportCommand,
+                    ReportAddress,
                     RestoreCommand,
                     ScanCommand,
                     RecoverGroup,

@@ -38,6 +38,7 @@ public sealed interface Event {
                     GroupRecovered,
                     MailFlowEvent,
                     MailPropertySet,
+                    NodeAddressChanged,
                     ProviderEvent,
                     PublicAddressEvent,
                     RegistryUpdated,
@@ -421,6 +422,7 @@ public sealed interface Event {
             case StateChanged _, GroupDeleted _, GroupRenamed _, GroupWanted _, GroupPolicySet _ -> List.of();
             case FailoverCounted _, FailoversForgotten _, OfDisk _, OfDirectory _, OfFrontEnd _ -> List.of();
             case AccessEvent _, AcmeChanged _, AddressingEvent _, MailFlowEvent _, MailPropertySet _ -> List.of();
+            case NodeAddressChanged _ -> List.of();
             case ProviderEvent _, PublicAddressEvent _, RegistryUpdated _, ScanEvent _, SiteSet _ -> List.of();
             case RestoreEvent.SettingsRestored _, RestoreEvent.DirectoryRestored _, GroupRecovered _ -> List.of();
         };

@@ -18,6 +18,7 @@ import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.RecoverGroup;
+import org.posthouse.cluster.change.ReportAddress;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
@@ -82,7 +83,7 @@ public final class DirectoryBatch {
                     case Command.OfFrontEnd _, Command.SetClusterProperty _, Command.Request _ -> OTHER;
                     case AccessCommand _, AcmeCommand _, MailFlowCommand _, ProviderCommand _ -> OTHER;
                     case PublicAddressCommand _, RestoreCommand _, ScanCommand _, UpdateRegistry _ -> OTHER;
-                    case SetSite _, MailMoveCommand _, UserImportCommand _ -> OTHER;
+                    case SetSite _, ReportAddress _, MailMoveCommand _, UserImportCommand _ -> OTHER;
                 };
         decision.events().forEach(this::note);
         return decision.reply().accepted() ? "" : decision.reply().message();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
@@ -24,12 +25,14 @@ public final class IdleFollower implements IdleSender {
     private final LongConsumer accepted;
     private final long silentMillis;
     private final AtomicBoolean batched = new AtomicBoolean();
-    private volatile String address;
+    private final Supplier<String> address;
     private volatile Heartbeat heartbeat; // null while there is more to send
 
     /// @param accepted is told when a heartbeat that the follower accepted was sent, by [System#nanoTime]
-    public IdleFollower(LogAppender sender, LongConsumer accepted) {
+    /// @param address where the follower is now
+    public IdleFollower(LogAppender sender, LongConsumer accepted, Supplier<String> address) {
         this.accepted = accepted;
+        this.address = address;
         this.sender = sender;
         this.follower = sender.getFollower();
         this.silentMillis = sender.getServer().properties().maxRpcTimeoutMs();
@@ -45,7 +48,6 @@ public final class IdleFollower implements IdleSender {
         }
         Heartbeat known = heartbeat;
         if (known == null || known.index() != last) {
-            address = follower.getPeer().getAddress();
             heartbeat = heartbeatAfter(last);
         }
         if (heartbeat == null || !batched.get()) {
@@ -69,7 +71,7 @@ public final class IdleFollower implements IdleSender {
 
     @Override
     public String address() {
-        return address;
+        return address.get();
     }
 
     @Override

@@ -218,7 +218,10 @@ public record Machine(Path dir) implements Installation {
 
     @Override
     public SortedMap<String, InetSocketAddress> nodes() throws IOException {
-        return addresses(known());
+        SortedMap<String, String> nodes = known();
+        // The image, from which the others are learned, may not have this machine's new address yet.
+        nodeFile().ifPresent(own -> nodes.replace(own.name(), own.address() + ":" + own.linkPort()));
+        return addresses(nodes);
     }
 
     @Override
@@ -249,7 +252,8 @@ public record Machine(Path dir) implements Installation {
 
     @Override
     public String whereLogsAre() {
-        return "they log where 'posthouse node run' runs, under systemd to its journal";
+        return "they log where 'posthouse node run' runs, under systemd to its journal. If their addresses have"
+                + " changed, run 'posthouse node address'";
     }
 
     // ---- files

@@ -30,12 +30,21 @@ public final class SystemdNotify {
 
     /// Does nothing unless systemd waits for it.
     public static void ready() {
+        tell("READY=1\nSTATUS=");
+    }
+
+    /// Has `systemctl status` show what this process waits for. Units that start after it are not held up meanwhile.
+    static void waiting(String why) {
+        tell("READY=1\nSTATUS=" + why);
+    }
+
+    private static void tell(String state) {
         String socket = System.getenv().getOrDefault("NOTIFY_SOCKET", "");
         if (socket.isEmpty()) {
             return;
         }
         try {
-            send(socket, "READY=1");
+            send(socket, state);
         } catch (IOException e) {
             LOG.warn("Failed to notify systemd of readiness: {}", e.getMessage());
         }

@@ -10,6 +10,10 @@ final class Accidents {
     static List<Accident> all() {
         List<Accident> all = new ArrayList<>();
         // Addresses and names
+        all.add(new AllStartAtOnce());
+        all.add(new FollowedNames());
+        all.add(new NewAddresses());
+        all.add(new NewNameServer());
 
         // Certificates and the CA
         all.add(new BootInTheFuture());
