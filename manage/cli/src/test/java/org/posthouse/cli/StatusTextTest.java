@@ -176,6 +176,17 @@ class StatusTextTest {
     }
 
     @Test
+    void recoveryOfOneVirtualServerIsAdvisedLastAndOnlyWithAMajority() throws IOException {
+        String failed = "/virtualServers/0/state=\"failed\"";
+        String why = "/virtualServers/0/reason=\"only 1 of its 3 replicas lives, 2 are needed; missing: n1, n2\"";
+        String n1Down = "/nodes/0/state=\"down\"";
+        assertThat(said(failed, why, n1Down, "/nodes/1/state=\"down\""))
+                .containsSubsequence("Bring one of n1, n2 back", "Only if", "posthouse group recover vs1");
+        assertThat(said(failed, why)).contains("lost for good: 'posthouse group recover vs1'");
+        assertThat(said(failed, why, n1Down, "/cluster/quorum/held=false")).doesNotContain("group recover");
+    }
+
+    @Test
     void aBlockedPortOrACutOffFrontEndIsNotHealthy() throws IOException {
         assertThat(StatusQuery.well(status())).isTrue();
         assertThat(StatusQuery.well(status("/frontEnds/0/heard=false", "/frontEnds/0/silentMillis=1500")))

@@ -25,6 +25,7 @@ import org.posthouse.wire.TrustedClock;
 /// and what to do. What keeps mail from users comes first.
 public final class Troubles {
     private static final String TAKEN_OFFLINE = "operator took it offline";
+    private static final String TOO_FEW_REPLICAS = " are needed; missing: ";
     private static final int CRITICAL_DAYS = 7;
 
     private final JsonNode status;
@@ -224,9 +225,15 @@ public final class Troubles {
         if (reason.contains(TAKEN_OFFLINE)) {
             return "posthouse group online " + name;
         }
+        boolean recoverable = availability.majority() && reason.contains(TOO_FEW_REPLICAS);
+        String recover = "'posthouse group recover " + name + "' says what would be lost.";
         if (!missing.isEmpty()) {
             return "Bring " + (missing.size() == 1 ? "" : "one of ") + names(missing)
-                    + " back, with what is on its disk.";
+                    + " back, with what is on its disk."
+                    + (recoverable ? " Only if that is impossible: " + recover : "");
+        }
+        if (recoverable) {
+            return "Look at the logs and disks of those nodes. If the replicas are lost for good: " + recover;
         }
         if (!availability.hazards().cuts().isEmpty()) {
             return "First let the nodes reach each other, as said below.";
