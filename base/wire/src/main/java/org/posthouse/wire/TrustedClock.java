@@ -1,7 +1,10 @@
 package org.posthouse.wire;
 
+import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,13 +45,32 @@ public final class TrustedClock implements InstantSource {
     /// This clock for code that mostly stamps and dates things: its time is [#latest]. The static methods below reach
     /// the other readings through it.
     public InstantSource stamps() {
-        return new Stamps(this);
+        return new Stamps(this, ZoneOffset.UTC);
     }
 
-    private record Stamps(TrustedClock clock) implements InstantSource {
+    /// It is a [Clock] so that it stays recognisable when it is given a zone.
+    private static final class Stamps extends Clock {
+        private final TrustedClock clock;
+        private final ZoneId zone;
+
+        Stamps(TrustedClock clock, ZoneId zone) {
+            this.clock = clock;
+            this.zone = zone;
+        }
+
         @Override
         public Instant instant() {
             return clock.latest();
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return zone;
+        }
+
+        @Override
+        public Clock withZone(ZoneId other) {
+            return new Stamps(clock, other);
         }
     }
 

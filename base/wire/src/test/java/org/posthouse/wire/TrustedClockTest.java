@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -199,6 +201,17 @@ class TrustedClockTest {
         pass(MINUTE);
         both.getFirst().reads(0, 0, MONTH);
         both.getLast().reads(0, MONTH, MONTH);
+    }
+
+    @Test
+    void stampsLeadToTheOtherReadingsInAnyZone() {
+        Machine one = cluster(1).getFirst();
+        one.error = MONTH;
+        InstantSource stamps = one.clock.stamps().withZone(ZoneOffset.ofHours(2));
+        assertThat(stamps.millis()).isEqualTo(truth + MONTH);
+        assertThat(TrustedClock.steady(stamps).millis()).isEqualTo(truth);
+        one.error = -MONTH;
+        assertThat(TrustedClock.earliest(stamps).toEpochMilli()).isEqualTo(truth - MONTH);
     }
 
     @Test

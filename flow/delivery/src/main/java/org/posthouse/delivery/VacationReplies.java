@@ -37,6 +37,7 @@ import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
 import org.posthouse.mailstore.records.Records;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +81,9 @@ public final class VacationReplies implements Outgoing {
         }
 
         boolean counts(Vacation vacation, Instant now) {
-            return version == vacation.version() && now.isBefore(at.plus(PERIOD));
+            return version == vacation.version()
+                    && now.isBefore(at.plus(PERIOD))
+                    && !TrustedClock.inFuture(at.toEpochMilli(), now);
         }
     }
 

@@ -186,7 +186,7 @@ public final class Access {
         sessions.sweep(coordinator);
         ClusterImage image = cluster.image();
         for (Unconfirmed change : Unconfirmed.TABLE.all(image).toList()) {
-            if (coordinator && change.until() <= now()) {
+            if (coordinator && !change.counts(now())) {
                 String text = "not confirmed, so undone: " + change.text();
                 var command = UpdateRegistry.of(
                         text, Unconfirmed.TABLE.remove(change.key()).ifUnchanged(image.registry()));

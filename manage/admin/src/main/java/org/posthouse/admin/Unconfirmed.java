@@ -1,6 +1,7 @@
 package org.posthouse.admin;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.RegistryTable;
+import org.posthouse.wire.TrustedClock;
 
 /// A change that could lock its author out. It lies over the entry that it would replace and counts only until its
 /// time is up, so undoing it needs no timer, no particular node and no quorum.
@@ -37,9 +39,14 @@ public record Unconfirmed(String table, String key, String value, String text, l
                         new Unconfirmed(write.table(), write.key(), write.value(), text, now + LASTS.toMillis())));
     }
 
+    /// Whether it is in force. One that was made while a clock was ahead is not: it would last until that time.
+    boolean counts(long now) {
+        return now < until && !TrustedClock.inFuture(until - LASTS.toMillis(), Instant.ofEpochMilli(now));
+    }
+
     /// Those that are in force.
     public static List<Unconfirmed> list(ClusterImage image, long now) {
-        return TABLE.all(image).filter(change -> now < change.until).toList();
+        return TABLE.all(image).filter(change -> change.counts(now)).toList();
     }
 
     /// The command that makes them last. Whoever can give it is not locked out.
@@ -60,7 +67,7 @@ public record Unconfirmed(String table, String key, String value, String text, l
 
     static <T> Optional<T> inForce(ClusterImage image, RegistryTable<T> table, String key, long now) {
         Optional<Unconfirmed> change =
-                TABLE.get(image, key).filter(one -> now < one.until && one.table.equals(table.name()));
+                TABLE.get(image, key).filter(one -> one.counts(now) && one.table.equals(table.name()));
         return change.isEmpty()
                 ? table.get(image, key)
                 : change.map(Unconfirmed::value)

@@ -241,6 +241,10 @@ class AccessTest {
         cluster.n1.sweep(true);
         assertThat(Unconfirmed.TABLE.all(cluster.image)).isEmpty();
 
+        long monthAhead = cluster.millis() + Duration.ofDays(30).toMillis();
+        cluster.run(Unconfirmed.change(revoke, "by a wrong clock", true, monthAhead));
+        assertThat(role(session)).contains(Role.CLUSTER);
+
         cluster.run(Unconfirmed.change(revoke, "meant", true, cluster.millis()));
         cluster.run(Unconfirmed.confirm(cluster.image, cluster.millis()));
         cluster.pass(Duration.ofMinutes(10));

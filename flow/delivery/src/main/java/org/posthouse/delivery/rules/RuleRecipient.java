@@ -36,6 +36,7 @@ import org.posthouse.sieve.SieveException;
 import org.posthouse.sieve.SieveHost;
 import org.posthouse.sieve.SieveMessage;
 import org.posthouse.sieve.SieveScript;
+import org.posthouse.wire.TrustedClock;
 
 /// One recipient of one delivery, as scripts see it.
 ///
@@ -52,7 +53,8 @@ record RuleRecipient(
             ExpiringRecords.kind("sieve-reply/", String.class, RecordLifetime.STORE);
 
     <T> ExpiringRecords<T> records(RecordKind<ExpiringRecords.Timed<T>> kind) {
-        return new ExpiringRecords<>(kind.in(store, user), rules.clock.instant().getEpochSecond());
+        return new ExpiringRecords<>(
+                kind.in(store, user), TrustedClock.steady(rules.clock).instant().getEpochSecond());
     }
 
     RuleFolders folders() {

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.posthouse.cluster.Node;
 import org.posthouse.link.ClockKeeper;
-import org.posthouse.link.Link;
 import org.posthouse.link.UnknownKindException;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Failures;
@@ -34,11 +34,15 @@ public final class ClockOperations {
         public Done run(Invocation call) throws IOException {
             List<String> contradicted = new ArrayList<>();
             long time = 0;
-            for (Answer answer : call.control().callAll(node -> new Answer(node, ClockKeeper.accept(node)))) {
-                if (answer.report().witness()) {
-                    time = answer.report().trusted();
+            for (Node node : call.image().nodes().values()) {
+                if (!node.up()) {
+                    continue; // The others confirm its clock when it returns.
+                }
+                ClockReport report = accept(call, node.name());
+                if (report.witness()) {
+                    time = report.trusted();
                 } else {
-                    contradicted.add(answer.node().peer().replaceFirst("^node:", ""));
+                    contradicted.add(node.name());
                 }
             }
             if (!contradicted.isEmpty()) {
@@ -49,7 +53,15 @@ public final class ClockOperations {
         }
     }
 
-    private record Answer(Link node, ClockReport report) {}
+    private static ClockReport accept(Invocation call, String node) throws IOException {
+        try {
+            return ClockKeeper.accept(call.control().own(node));
+        } catch (UnknownKindException _) {
+            throw Failures.refused(node + " has an earlier release, which believes any clock; upgrade it first");
+        } catch (IOException e) {
+            throw new IOException("cannot confirm the clock of " + node + ": " + e.getMessage(), e);
+        }
+    }
 
     /// The time from which a term counts. It is not before a node's, since this machine's clock may be behind.
     public static Instant latest(Invocation call) throws IOException {
