@@ -148,7 +148,7 @@ final class Admitting {
                     // Of a member it says nothing new: a lost machine is rebuilt under its name.
                     var _ = control.submit(site.applyTo(new AddNode(
                             name,
-                            recordedHost(image, name, claims),
+                            Readmission.host(image, name, claims),
                             claims.replicationPort(),
                             claims.linkPort(),
                             "",
@@ -164,13 +164,6 @@ final class Admitting {
                     machine.know(name, claims.address(), claims.linkPort());
                     return welcome;
                 });
-    }
-
-    /// A member that is rebuilt at another address has that recorded itself, once it runs.
-    private static String recordedHost(ClusterImage image, String name, NodeClaims claims) {
-        return image.nodes().containsKey(name) && image.featureLevel() >= ClusterImage.ACCIDENTS_LEVEL
-                ? image.nodes().get(name).host()
-                : claims.address();
     }
 
     /// Admits a front end.

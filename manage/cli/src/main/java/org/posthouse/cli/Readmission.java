@@ -3,9 +3,12 @@ package org.posthouse.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.Node;
+import org.posthouse.operations.Failures;
 import org.posthouse.operations.client.ClusterControl;
 
-/// The rule for admitting a machine under the name of a member, as after a lost disk.
+/// The rules for admitting a machine under the name of a member, as after a lost disk.
 final class Readmission {
     /// A node that has just died is still shown as up for a moment.
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(3);
@@ -24,6 +27,26 @@ final class Readmission {
             }
             ClusterControl.pause();
         }
+    }
+
+    /// The address under which a joining node is submitted. A member keeps the recorded one for now: once it runs, it
+    /// reports a new address itself, as every node does.
+    ///
+    /// @throws IOException if a member comes with other ports, or with an address that the cluster cannot follow
+    // yet
+    static String host(ClusterImage image, String node, Admitting.NodeClaims claims) throws IOException {
+        Node member = image.nodes().get(node);
+        if (member == null) {
+            return claims.address();
+        }
+        if (member.replicationPort() != claims.replicationPort() || member.linkPort() != claims.linkPort()) {
+            throw new IOException(node + " keeps its ports: join with replication port " + member.replicationPort()
+                    + " and link port " + member.linkPort());
+        }
+        if (!member.host().equals(claims.address())) {
+            Failures.requireLevel(image, ClusterImage.ACCIDENTS_LEVEL, "joining again at another address");
+        }
+        return member.host();
     }
 
     /// Without a majority, a node's state is the last that was agreed, and says nothing.

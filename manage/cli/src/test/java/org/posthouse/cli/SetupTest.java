@@ -33,6 +33,7 @@ import org.posthouse.app.NodeProcess;
 import org.posthouse.backup.BackupKey;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.Outsider;
+import org.posthouse.cluster.change.Command.AddNode;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.cluster.Companions;
 import org.posthouse.services.AccessFile;
@@ -54,6 +55,7 @@ class SetupTest {
     private static final String FIRST = "127.0.0.41";
     private static final String SECOND = "127.0.0.42";
     private static final String THIRD = "127.0.0.43";
+    private static final String FOURTH = "127.0.0.44";
 
     @TempDir
     private Path top;
@@ -66,7 +68,7 @@ class SetupTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        base = FreePorts.base(List.of(FIRST, SECOND, THIRD), List.of(0, 1, 2, 3));
+        base = FreePorts.base(List.of(FIRST, SECOND, THIRD, FOURTH), List.of(0, 1, 2, 3));
         password = " --password-file " + Files.writeString(top.resolve("password"), "\ufefflong-secret\r\n");
     }
 
@@ -165,7 +167,7 @@ class SetupTest {
     }
 
     @Test
-    void theFirstMachineJoinsAgainAfterItLostItsDisk() throws Exception {
+    void theFirstMachineAndAWitnessJoinAgainAfterLosingTheirDisks() throws Exception {
         ScriptedNames dns = new ScriptedNames();
         running.add(dns);
         String quiet = " --set outgoing=kept --set name-servers=127.0.0.1:"
@@ -173,26 +175,42 @@ class SetupTest {
         setup(FIRST, "--cluster acme --domain example.org --user ann --no-check" + quiet + password)
                 .done();
         join(FIRST, "n2", SECOND);
-        join(FIRST, "n3", THIRD);
+        try (ClusterControl control = ClusterControl.open(new Machine(top.resolve(FIRST)))) {
+            var _ = control.submit(new AddNode("w1", THIRD, base, base + 1, "", true));
+        }
+        join(FIRST, "w1", THIRD);
         assertThat(deliver("ann@example.org")).isEqualTo(250);
         posthouse(SECOND, "cluster operator --from-ca " + top.resolve(FIRST).resolve("ca"));
         assertThat(setup(SECOND, "--admit n1").refusal()).contains("n1 is a member, and is running");
         posthouse(SECOND, "status --wait 90");
 
-        for (AutoCloseable service :
-                started.remove(new Machine(top.resolve(FIRST))).reversed()) {
-            running.remove(service);
-            service.close();
-        }
+        switchOff(FIRST);
         RunningCluster.delete(top.resolve(FIRST).resolve("node"));
         assertThat(setup(FIRST, "--join").refusal()).contains("has lost its content");
         RunningCluster.delete(top.resolve(FIRST));
-        assertThat(join(SECOND, "n1", FIRST)).contains("served as mail.example.org");
-        assertThat(posthouse(FIRST, "status --wait 90")).contains("n1-front");
-        try (ImapClient client = ImapClient.connect(new InetSocketAddress(FIRST, base + 3), Wait.PATIENCE)) {
+        assertThat(join(SECOND, "n1", FOURTH)).contains("served as mail.example.org");
+        assertThat(posthouse(FOURTH, "status --wait 90")).contains("n1-front");
+
+        switchOff(THIRD);
+        RunningCluster.delete(top.resolve(THIRD));
+        assertThat(join(SECOND, "w1", THIRD)).doesNotContain("served as");
+        posthouse(THIRD, "status --wait 90");
+        try (ClusterControl control = ClusterControl.open(new Machine(top.resolve(THIRD)))) {
+            assertThat(control.image().nodes().get("w1").witness()).isTrue();
+            assertThat(control.image().nodes().get("n1").host()).isEqualTo(FOURTH);
+        }
+        try (ImapClient client = ImapClient.connect(new InetSocketAddress(FOURTH, base + 3), Wait.PATIENCE)) {
             client.startTls();
             client.login("ann@example.org", "long-secret");
             assertThat(client.select("INBOX").exists()).isOne();
+        }
+    }
+
+    private void switchOff(String address) throws Exception {
+        for (AutoCloseable service :
+                started.remove(new Machine(top.resolve(address))).reversed()) {
+            running.remove(service);
+            service.close();
         }
     }
 

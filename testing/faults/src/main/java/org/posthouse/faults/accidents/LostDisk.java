@@ -2,10 +2,11 @@ package org.posthouse.faults.accidents;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.posthouse.faults.Campaign;
 import org.posthouse.testkit.MachineCommand;
 
 /// The first machine loses its disk with the CA, and is repaired from another. By then it has a front end and an
-/// operator of its own, as `setup` makes them, and it loses its disk again.
+/// operator of its own, as `setup` makes them, and it is replaced by an empty machine at another address.
 final class LostDisk implements Accident {
     private static final String LOST = "n1";
     private static final String OTHER = "n2";
@@ -26,7 +27,7 @@ final class LostDisk implements Accident {
         scene.room().discard(LOST);
         scene.type(OTHER, "cluster operator --from-ca " + authority);
         scene.cluster().operateOn(OTHER, authority);
-        MachineCommand services = join(scene, LOST);
+        MachineCommand services = join(scene);
         scene.awaitWell();
 
         MachineCommand.Ended refused = scene.attempt(OTHER, "setup --admit " + LOST);
@@ -38,17 +39,22 @@ final class LostDisk implements Accident {
         services.kill();
         scene.room().discard(LOST);
         scene.awaitMail();
-        var _ = join(scene, LOST);
+        String address = scene.cluster().spareAddress();
+        scene.room().renumber(LOST, address);
+        var _ = join(scene);
         String status = scene.type(LOST, "status --wait 120");
         scene.report().expect(status.contains(LOST + "-front"), "the machine has its front end, and gives commands");
+        var _ = scene.cluster().await("the cluster has the new address", Campaign.SAFE_LIMIT, now -> now.node(LOST)
+                .address()
+                .startsWith(address));
     }
 
     /// Returns the command that runs the machine's services.
-    private static MachineCommand join(Scene scene, String machine) throws IOException {
+    private static MachineCommand join(Scene scene) throws IOException {
         String token = scene.cluster().folder().resolve("token").toString();
         MachineCommand admit = scene.begin(OTHER, "setup --admit " + LOST, "--token-file", token);
         var _ = admit.awaitPrinted("Within \\d+ minutes");
-        MachineCommand join = scene.begin(machine, "setup --join", "--token-file", token, "--foreground", "--no-check");
+        MachineCommand join = scene.begin(LOST, "setup --join", "--token-file", token, "--foreground", "--no-check");
         var _ = join.awaitPrinted("Mail is served as");
         scene.report().print(admit.awaitSuccess().indent(12));
         return join;
