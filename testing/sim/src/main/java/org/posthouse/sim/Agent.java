@@ -31,6 +31,7 @@ final class Agent {
     private final NodeLease lease = new NodeLease();
     private final SimReach reach = new SimReach();
     private final SimMembership membership;
+    private final SimGreetings greetings;
     private final SimDuties duties;
     private final CoordinatorClient client;
     private boolean nudged;
@@ -41,6 +42,7 @@ final class Agent {
         this.world = node.world;
         heartbeats = new HeartbeatExchange(node.mono());
         membership = new SimMembership(this);
+        greetings = new SimGreetings(this);
         duties = new SimDuties(this);
         client = new CoordinatorClient(this);
     }
@@ -55,6 +57,10 @@ final class Agent {
 
     SimMembership membership() {
         return membership;
+    }
+
+    SimGreetings greetings() {
+        return greetings;
     }
 
     HeartbeatExchange heartbeats() {
@@ -100,6 +106,7 @@ final class Agent {
     }
 
     void begin() {
+        greetings.begin();
         membership.begin();
         node.disk().held.keySet().forEach(group -> hosted(group).reopen());
         beatRegularly();
@@ -179,7 +186,7 @@ final class Agent {
     private void beat() {
         heartbeats.beat(heartbeat(), image(), coordinator(), node.mono()).ifPresent(send -> {
             for (String receiver : world.nodes.keySet()) {
-                if (!receiver.equals(node.name) && send.only().orElse(receiver).equals(receiver)) {
+                if (!receiver.equals(node.name) && send.only().orElse(receiver).equals(receiver) && greetings.vouchedBy(receiver)) {
                     world.network.send(
                             node, receiver, there -> there.heartbeats.heard(send.heartbeat(), there.node.mono()));
                 }
@@ -244,7 +251,7 @@ final class Agent {
         node.after(WATCH_MILLIS, this::watchDisk);
     }
 
-    private List<RaftMember> members() {
+    List<RaftMember> members() {
         List<RaftMember> all = new ArrayList<>();
         if (cluster() != null) {
             all.add(cluster());

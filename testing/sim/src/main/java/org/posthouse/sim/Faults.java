@@ -39,6 +39,7 @@ final class Faults {
         next();
         world.sharedFaults.begin();
         world.siteFaults.begin();
+        world.rollbacks.begin();
     }
 
     private void next() {
@@ -335,6 +336,11 @@ final class Faults {
         loss.run();
     }
 
+    /// Whether the other nodes run, and hold all that this one does.
+    boolean lossSurvived(SimNode node) {
+        return survived(node, groups());
+    }
+
     private boolean survived(SimNode without, List<String> groups) {
         return groups.stream().allMatch(group -> othersHoldAll(group, without));
     }
@@ -434,6 +440,7 @@ final class Faults {
         world.broken.clear();
         world.sharedFaults.end();
         world.siteFaults.end();
+        world.rollbacks.end();
         for (SimNode node : world.nodes.values()) {
             node.disk().hangsUntil = 0;
             node.disk().full = false;

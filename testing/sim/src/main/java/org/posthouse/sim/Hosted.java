@@ -46,6 +46,7 @@ final class Hosted {
             return false;
         }
         folder.held.put(name, incarnation);
+        folder.discarded.remove(name);
         folder.groups.put(name, new RaftDisk(new Id(agent.node().name, incarnation), first, witness));
         begin(folder.groups.get(name));
         return true;
@@ -71,7 +72,7 @@ final class Hosted {
     boolean reopen() {
         close();
         RaftDisk disk = agent.node().mended(name);
-        if (disk != null && !agent.node().disk().full) {
+        if (disk != null && !agent.node().disk().full && !agent.node().disk().discarded.contains(name)) {
             begin(disk);
         }
         return member != null;

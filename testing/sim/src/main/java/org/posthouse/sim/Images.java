@@ -1,5 +1,6 @@
 package org.posthouse.sim;
 
+import org.posthouse.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -128,7 +129,10 @@ final class Images {
     /// A node deletes what it holds of a virtual server.
     void deleted(String virtualServer, Id id) {
         VirtualServer server = newest().virtualServers().get(virtualServer);
+        // What a node held before it began again as wiped is lost, whether or not its files are still there.
+        Node node = newest().nodes().get(id.node());
         boolean counts = server != null
+                && (node == null || node.incarnation() <= id.incarnation())
                 && server.replicas()
                         .of(id.node(), id.incarnation())
                         .filter(replica -> !replica.lost() && replica.role() != Replica.Role.ADDING)

@@ -78,6 +78,10 @@ enum Invariant {
     BACKUP_MISSES_NOBODY,
     /// A node that runs and is reached is not said to be down: a pause of the watcher is no death of the watched.
     NOBODY_ACCUSED_FALSELY,
+    /// No node is taken for a clone, or for rolled back, unless it is.
+    NO_NODE_DISTRUSTED_FALSELY,
+    /// A clone never has the node's replicas discarded.
+    CLONE_REPLACES_NOBODY,
     /// The image is the same on all nodes at the same version.
     SAME_IMAGE_AT_THE_SAME_VERSION,
     /// What was decided is decided again from what was kept of it.

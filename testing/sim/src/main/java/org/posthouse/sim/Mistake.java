@@ -39,6 +39,10 @@ enum Mistake {
     WITNESS_GIVES_SNAPSHOT,
     /// A replica of which a full disk has emptied the vote is given up.
     EMPTIED_VOTE_COSTS_REPLICA,
+    /// A node that its peers remember in a later state votes all the same.
+    ROLLBACKS_UNNOTICED,
+    /// Whoever calls under a node's name is remembered as that node.
+    CLONE_TAKEN_FOR_NODE,
     /// Who holds a shared folder counts no time while its machine is suspended.
     HOLDER_IGNORES_SUSPENSION,
     /// What was written to a shared folder is acknowledged without asking whether it is still held.

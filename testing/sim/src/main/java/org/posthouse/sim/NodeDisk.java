@@ -1,5 +1,8 @@
 package org.posthouse.sim;
 
+import org.posthouse.cluster.node.RollbackMachine;
+import java.util.TreeSet;
+import java.util.SortedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +19,17 @@ final class NodeDisk {
     /// Highest incarnation under which each storage group was held; stays when a replica is found damaged.
     final SortedMap<String, Integer> held = new TreeMap<>();
     final SortedMap<String, RaftDisk> groups = new TreeMap<>();
+    RollbackMachine.Saved runs = RollbackMachine.Saved.EMPTY;
+
+    /// Groups whose replica here must never be opened again.
+    final SortedSet<String> discarded = new TreeSet<>();
+
+    /// Whether the node has found that it was rolled back, and has no new incarnation yet.
+    boolean rolledBack;
+
+    /// Whether it really is a snapshot that was put back. Only the invariants look at this.
+    boolean setBack;
+
     /// Whether there is no room for any write.
     boolean full;
     /// Until then no write returns, by the simulation's time.
@@ -29,5 +43,18 @@ final class NodeDisk {
     void begin(int as) {
         incarnation = as;
         held.clear();
+        rolledBack = false;
+    }
+
+    /// A snapshot: what a power failure at this instant would leave.
+    NodeDisk copy() {
+        NodeDisk copy = new NodeDisk(forming && incarnation == 0);
+        copy.incarnation = incarnation;
+        copy.held.putAll(held);
+        groups.forEach((name, group) -> copy.groups.put(name, group.copy()));
+        copy.runs = runs;
+        copy.discarded.addAll(discarded);
+        copy.rolledBack = rolledBack;
+        return copy;
     }
 }

@@ -36,6 +36,19 @@ final class RaftDisk {
         wasMember = first.members().contains(self);
     }
 
+    /// What has been forced so far.
+    RaftDisk copy() {
+        RaftDisk copy = new RaftDisk(self, first, witness);
+        log.subList(0, forced).forEach(copy::append);
+        copy.vote(term, vote);
+        copy.voteEmptied = voteEmptied;
+        copy.forced = forced;
+        copy.committed = Math.min(committed, forced);
+        copy.snapshot = snapshot;
+        copy.overLimit = overLimit;
+        return copy;
+    }
+
     long term() {
         return term;
     }

@@ -143,7 +143,7 @@ final class RaftMember {
     private void reply(Id to, Consumer<RaftMember> message) {
         world.network.carry(node, to.node(), agent -> {
             RaftMember there = agent.member(group);
-            if (there != null && !there.closed && there.self().equals(to)) {
+            if (there != null && !there.closed && there.self().equals(to) && agent.greetings().admits(group, node.name)) {
                 message.accept(there);
             }
         });
@@ -194,6 +194,7 @@ final class RaftMember {
                 return;
             }
             leader = Optional.empty();
+            node.agent().greetings().machine().votes(group);
         }
         ballot = round;
         round.granted.add(self());
@@ -235,6 +236,9 @@ final class RaftMember {
         if (leading != null && leading.ready() && outdated(request)) {
             reply(request.candidate(), RaftMember::onTakenOut);
             return;
+        }
+        if (!request.pre()) {
+            node.agent().greetings().machine().votes(group);
         }
         boolean granted = request.pre() ? wouldVote(request) : vote(request);
         if (!request.pre() && node.diskHangs()) {

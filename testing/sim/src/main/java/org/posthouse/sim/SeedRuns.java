@@ -38,7 +38,16 @@ final class SeedRuns {
     /// From this seed on, every third has sites, and in another third users move.
     private static final long FIRST_WITH_SITES = 1000;
 
+    /// From this seed on, every fourth without sites has rolled-back disks and clones.
+    static final long FIRST_WITH_ROLLBACKS = 500;
+
+    static final int ROLLBACKS_EVERY = 4;
+
     private SeedRuns() {}
+
+    static boolean hasRollbacks(long seed) {
+        return seed >= FIRST_WITH_ROLLBACKS && seed % ROLLBACKS_EVERY == 0;
+    }
 
     /// The size of the cluster that a seed plays with.
     ///

@@ -82,6 +82,12 @@ final class SimMembership implements SimStateMachine {
     }
 
     private MembershipMachine.Input reopen() {
+        if (node.disk().rolledBack) {
+            return new MembershipMachine.RolledBack();
+        }
+        if (node.disk().discarded.contains(ClusterImage.CLUSTER_GROUP)) {
+            return new MembershipMachine.Missing(true);
+        }
         if (node.disk().full && node.disk().groups.containsKey(ClusterImage.CLUSTER_GROUP)) {
             return new MembershipMachine.Failed(NodeDisk.FULL);
         }
@@ -99,6 +105,7 @@ final class SimMembership implements SimStateMachine {
         if (node.disk().full) {
             return new MembershipMachine.Failed(NodeDisk.FULL);
         }
+        node.disk().discarded.remove(ClusterImage.CLUSTER_GROUP);
         RaftDisk own = new RaftDisk(new Id(node.name, incarnation), first);
         node.disk().groups.put(ClusterImage.CLUSTER_GROUP, own);
         return open(own);
@@ -156,6 +163,6 @@ final class SimMembership implements SimStateMachine {
     public void failed() {
         failed = true;
         notLeader();
-        step(new MembershipMachine.Closed());
+        step(node.disk().rolledBack ? new MembershipMachine.RolledBack() : new MembershipMachine.Closed());
     }
 }

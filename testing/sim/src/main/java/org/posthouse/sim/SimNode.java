@@ -119,6 +119,11 @@ final class SimNode {
         disk = new NodeDisk(false);
     }
 
+    /// Its folder is replaced. Only while there is no process.
+    void replaceDisk(NodeDisk other) {
+        disk = other;
+    }
+
     /// @param clockStops whether the machine is suspended, clock and all; else the process alone is stopped
     void freeze(boolean clockStops) {
         frozen = true;

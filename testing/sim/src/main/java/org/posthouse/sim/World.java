@@ -34,6 +34,7 @@ final class World {
     final Faults faults;
     final SharedFaults sharedFaults;
     final SiteFaults siteFaults;
+    final RollbackFaults rollbacks;
     final Clients clients;
     final SimMoves moves;
     /// Whether users move.
@@ -67,6 +68,7 @@ final class World {
         sharedFaults = new SharedFaults(this, faults);
         layout = size.layout();
         siteFaults = new SiteFaults(this);
+        rollbacks = new RollbackFaults(this, layout.isEmpty() && SeedRuns.hasRollbacks(seed));
         clients = new Clients(this);
         spoiler = new Spoiler(this);
         moves = new SimMoves(this);
