@@ -135,7 +135,7 @@ public final class NodeAgent implements AutoCloseable {
         duties = new Duties(this::followImage, this::view, worker);
         farCopies = new FarCopyLag(folder.resolve("agent"), settings.node());
         status = new StatusGatherer(
-                settings.node(), cluster, servers, heartbeats, links, frontEnds, authority(), farCopies);
+                settings.node(), cluster, servers, heartbeats, links, frontEnds, authority(), farCopies, rollbacks);
         tests = new NodeTests(settings, cluster, links, authority(), routes);
         validation = new ScheduledValidation(settings.node(), cluster, links, tests);
         timer = Executors.newSingleThreadScheduledExecutor(
@@ -203,10 +203,6 @@ public final class NodeAgent implements AutoCloseable {
 
     private HostedServers servers() {
         return servers;
-    }
-
-    RollbackReport rollbacks() {
-        return rollbacks.report();
     }
 
     private RatisHost host() {

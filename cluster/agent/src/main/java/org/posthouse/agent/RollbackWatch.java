@@ -173,8 +173,8 @@ final class RollbackWatch implements LinkService, LinkListener, PeerGate, AutoCl
         if (ask(RollbackMachine::isClone)) {
             settings.halt()
                     .halt("another process already runs as " + settings.node() + ", and " + peer + " reaches that one"
-                            + " at the node's address. If this machine is a clone, empty " + settings.folder()
-                            + " and join it under a name of its own");
+                            + " at the node's address. If this machine is a clone, empty its data folder and join it"
+                            + " under a name of its own");
         }
         carryOutSoon();
     }

@@ -66,6 +66,7 @@ final class StatusGatherer {
     private final FrontEndTable frontEnds;
     private final OwnershipAuthority authority;
     private final FarCopyLag farCopies;
+    private final Rollbacks rollbacks;
 
     /// What a node says of itself.
     ///
@@ -78,14 +79,16 @@ final class StatusGatherer {
             long pid,
             SortedMap<String, SortedMap<Long, String>> digests,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Long> certificateEnds,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, ReplicaCondition> conditions) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, ReplicaCondition> conditions,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<RollbackReport> rollbacks) {
         Local {
+            rollbacks = rollbacks == null ? Optional.empty() : rollbacks;
             conditions = conditions == null ? new TreeMap<>() : conditions;
         }
 
         /// By the names that operators know.
         Local named(ClusterImage image) {
-            return new Local(node, pid, named(image, digests), certificateEnds, named(image, conditions));
+            return new Local(node, pid, named(image, digests), certificateEnds, named(image, conditions), rollbacks);
         }
 
         private static <T> SortedMap<String, T> named(ClusterImage image, Map<String, T> byGroup) {
@@ -107,7 +110,9 @@ final class StatusGatherer {
             Links links,
             FrontEndTable frontEnds,
             OwnershipAuthority authority,
-            FarCopyLag farCopies) {
+            FarCopyLag farCopies,
+            Rollbacks rollbacks) {
+        this.rollbacks = rollbacks;
         this.self = self;
         this.cluster = cluster;
         this.servers = servers;
@@ -143,7 +148,9 @@ final class StatusGatherer {
                 Optional.of(links.certificate())
                         .filter(_ -> fields.contains(CERTIFICATE_FIELD))
                         .map(own -> own.expires().toEpochMilli()),
-                conditions);
+                conditions,
+                Optional.of(rollbacks.report())
+                        .filter(report -> fields.contains(Hazards.FIELD) && !report.equals(RollbackReport.NONE)));
     }
 
     /// The whole report; takes 700 ms at most when nodes do not answer.
@@ -162,7 +169,7 @@ final class StatusGatherer {
                 Coordinator.seen(recorded, facts, TrustedClock.system().millis());
         Map<String, Local> answers = new TreeMap<>();
         Set<String> late = ConcurrentHashMap.newKeySet();
-        ask(image, conditions, late).forEach((node, answer) -> answers.put(node, answer.named(groups)));
+        ask(image, conditions, hazards, late).forEach((node, answer) -> answers.put(node, answer.named(groups)));
         List<StatusReport.NodeStatus> nodes = new ArrayList<>();
         for (Node node : image.nodes().values()) {
             nodes.add(nodeStatus(
@@ -231,10 +238,13 @@ final class StatusGatherer {
     }
 
     /// @param late receives the nodes that are connected but do not answer in time
-    private Map<String, Local> ask(ClusterImage image, boolean conditions, Set<String> late) {
+    private Map<String, Local> ask(ClusterImage image, boolean conditions, boolean hazards, Set<String> late) {
         TreeMap<String, String> fields = new TreeMap<>(Map.of(LOCAL_FIELD, "true", CERTIFICATE_FIELD, "true"));
         if (conditions) {
             fields.put(CONDITIONS_FIELD, "true");
+        }
+        if (hazards) {
+            fields.put(Hazards.FIELD, "true");
         }
         Opening request = new Opening(KIND, fields);
         Map<String, Local> answers = new ConcurrentSkipListMap<>();
@@ -294,7 +304,8 @@ final class StatusGatherer {
                 diskStatus(facts, node),
                 late && node.up(),
                 node.site(),
-                node.farCopy());
+                node.farCopy(),
+                answer.flatMap(Local::rollbacks));
     }
 
     private static Optional<StatusReport.DiskStatus> diskStatus(Facts facts, Node node) {

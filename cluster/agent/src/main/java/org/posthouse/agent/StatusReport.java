@@ -148,8 +148,10 @@ public record StatusReport(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<DiskStatus> disk,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean busy,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String site,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean farCopy) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean farCopy,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<RollbackReport> rollbacks) {
         public NodeStatus {
+            rollbacks = rollbacks == null ? Optional.empty() : rollbacks;
             site = site == null ? "" : site;
         }
     }

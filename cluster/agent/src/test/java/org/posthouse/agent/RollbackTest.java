@@ -60,7 +60,11 @@ class RollbackTest {
     }
 
     private static RollbackReport report(TestCluster cluster, String node) {
-        return cluster.agents.get(node).rollbacks();
+        return cluster.agents.get(node).status().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .flatMap(each -> each.rollbacks().stream())
+                .findFirst()
+                .orElse(RollbackReport.NONE);
     }
 
     private static long uidValidity(TestCluster cluster) {

@@ -122,7 +122,8 @@ final class FakeCluster implements ClusterView {
                 Optional.of(disk),
                 false,
                 node.site(),
-                node.farCopy());
+                node.farCopy(),
+                Optional.empty());
     }
 
     private ServerStatus status(VirtualServer server) {

@@ -186,7 +186,9 @@ final class Agent {
     private void beat() {
         heartbeats.beat(heartbeat(), image(), coordinator(), node.mono()).ifPresent(send -> {
             for (String receiver : world.nodes.keySet()) {
-                if (!receiver.equals(node.name) && send.only().orElse(receiver).equals(receiver) && greetings.vouchedBy(receiver)) {
+                if (!receiver.equals(node.name)
+                        && send.only().orElse(receiver).equals(receiver)
+                        && greetings.vouchedBy(receiver)) {
                     world.network.send(
                             node, receiver, there -> there.heartbeats.heard(send.heartbeat(), there.node.mono()));
                 }

@@ -72,7 +72,9 @@ final class Hosted {
     boolean reopen() {
         close();
         RaftDisk disk = agent.node().mended(name);
-        if (disk != null && !agent.node().disk().full && !agent.node().disk().discarded.contains(name)) {
+        if (disk != null
+                && !agent.node().disk().full
+                && !agent.node().disk().discarded.contains(name)) {
             begin(disk);
         }
         return member != null;

@@ -1,12 +1,12 @@
 package org.posthouse.sim;
 
-import org.posthouse.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.HistoryEntry;
+import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Change;

@@ -1,10 +1,10 @@
 package org.posthouse.sim;
 
-import org.posthouse.cluster.node.RollbackMachine;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.posthouse.cluster.node.RollbackMachine;
 
 /// A node's folder: what the node must not forget of itself, and what its members of Raft groups hold. Survives the
 /// process.

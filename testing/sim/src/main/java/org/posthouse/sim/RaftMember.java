@@ -143,7 +143,10 @@ final class RaftMember {
     private void reply(Id to, Consumer<RaftMember> message) {
         world.network.carry(node, to.node(), agent -> {
             RaftMember there = agent.member(group);
-            if (there != null && !there.closed && there.self().equals(to) && agent.greetings().admits(group, node.name)) {
+            if (there != null
+                    && !there.closed
+                    && there.self().equals(to)
+                    && agent.greetings().admits(group, node.name)) {
                 message.accept(there);
             }
         });

@@ -116,7 +116,9 @@ final class SimGreetings {
         NodeDisk disk = node.disk();
         world.story.tell(() -> node + ": " + verdict);
         Violation.unless(
-                disk.setBack, Invariant.NO_NODE_DISTRUSTED_FALSELY, node + " was not rolled back, but finds " + verdict);
+                disk.setBack,
+                Invariant.NO_NODE_DISTRUSTED_FALSELY,
+                node + " was not rolled back, but finds " + verdict);
         world.tally.add("rollbacks found");
         SortedSet<String> held = new TreeSet<>(disk.held.keySet());
         held.add(ClusterImage.CLUSTER_GROUP);

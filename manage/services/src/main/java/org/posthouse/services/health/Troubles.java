@@ -44,6 +44,7 @@ public final class Troubles {
     public static List<Trouble> of(JsonNode status, long now) {
         Troubles troubles = new Troubles(status, now);
         troubles.majority();
+        troubles.all.addAll(RollbackTroubles.of(status));
         troubles.virtualServers();
         troubles.all.addAll(ReplicaTroubles.of(status));
         troubles.engines();

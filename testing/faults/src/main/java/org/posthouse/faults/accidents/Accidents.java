@@ -45,6 +45,9 @@ final class Accidents {
         all.add(new SwitchAfterMove());
 
         // Snapshots and clones of nodes
+        all.add(new ClonedNode());
+        all.add(new SnapshotRemembered());
+        all.add(new SnapshotUnknown());
 
         return all;
     }
