@@ -34,7 +34,8 @@ class NodeAgentTest {
                 cluster.deliver("vs1", "before-" + i);
             }
 
-            // The owner dies: the heir serves, with everything, and nothing moves back when the owner returns.
+            // The owner dies: the heir serves, with everything, and hands back when the owner returns, or vs2 would
+            // have to be copied to that node.
             String owner = cluster.owner("vs1");
             String heir = cluster.heir("vs1");
             cluster.stop(owner);
@@ -45,12 +46,14 @@ class NodeAgentTest {
             cluster.await("services follow", () -> heir.equals(cluster.online.get("vs1")));
             cluster.start(owner);
             cluster.awaitWhole(ALL);
-            assertThat(cluster.owner("vs1")).as("nothing moves back unasked").isEqualTo(heir);
+            cluster.await("vs1 is back", () -> cluster.owner("vs1").equals(owner));
+            assertThat(cluster.image().virtualServers().get("vs2").replicas().on(owner))
+                    .isFalse();
 
             // A move is asked for.
-            Reply reply = cluster.any().submit(new Command.Move("vs1", owner), TestCluster.PATIENCE);
+            Reply reply = cluster.any().submit(new Command.Move("vs1", heir), TestCluster.PATIENCE);
             assertThat(reply.accepted()).as(reply.message()).isTrue();
-            cluster.await("vs1 is on " + owner, () -> cluster.owner("vs1").equals(owner));
+            cluster.await("vs1 is on " + heir, () -> cluster.owner("vs1").equals(heir));
             cluster.deliver("vs1", "after-move");
             cluster.awaitWhole(ALL);
 

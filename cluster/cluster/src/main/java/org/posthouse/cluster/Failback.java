@@ -5,13 +5,13 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// When a virtual server goes back to its most preferred owner: `never` (the default), `immediate`, or within hours of
+/// When a virtual server goes back to its most preferred owner: `never`, `immediate`, or within hours of
 /// the day as `HH-HH` (UTC, the first included, the last not; `22-4` goes over midnight).
 ///
 /// @param from first hour, -1 for never
 /// @param to hour at which it ends; the same as `from` for any hour
 public record Failback(int from, int to) {
-    /// Nothing moves back unasked.
+    /// Nothing moves back because it is preferred; but see [VirtualServer.Policy#staysPut].
     public static final Failback NEVER = new Failback(-1, -1);
 
     /// As soon as the node is back and holds what it needs.

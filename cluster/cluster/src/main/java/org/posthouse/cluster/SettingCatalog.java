@@ -64,7 +64,11 @@ public final class SettingCatalog {
                     text("one-per-node, or stack N"),
                     "How many virtual servers its node may own."),
             Scope.VIRTUAL_SERVER.setting(
-                    1, "failback", "never", text(HOURS), "When it returns to its preferred owner."),
+                    1,
+                    "failback",
+                    VirtualServer.Policy.IF_NEEDED,
+                    text("if-needed, " + HOURS),
+                    "When it returns to its preferred owner; if-needed: to its last one, in place of a copy."),
             Scope.VIRTUAL_SERVER.setting(
                     1,
                     "failover-threshold",

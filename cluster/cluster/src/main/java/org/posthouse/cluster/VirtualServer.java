@@ -43,6 +43,8 @@ public record VirtualServer(
     ///     there are nodes
     /// @param replaceLostAfterMillis how long a node is down before its replica is made anew elsewhere; 0 for 15
     ///     minutes, -1 for never
+    /// @param staysPut whether `failback` was set to `never`. Without that, [Failback#NEVER] is the default
+    ///     `if-needed`, which earlier releases store as `never`
     public record Policy(
             List<String> preferredOwners,
             List<String> possibleOwners,
@@ -51,13 +53,17 @@ public record VirtualServer(
             int failovers,
             long failoverPeriodMillis,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long replaceLostAfterMillis,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noNewUsers) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean noNewUsers,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean staysPut) {
+        /// The default of `failback`: a virtual server goes back only in place of a copy.
+        public static final String IF_NEEDED = "if-needed";
+
         private static final long FAILOVER_PERIOD_MILLIS = 6 * 3_600_000L;
         private static final long REPLACE_LOST_AFTER_MILLIS = 15 * 60_000;
 
         /// What a virtual server begins with.
         public static Policy first(List<String> preferred, RoomPolicy room) {
-            return new Policy(preferred, List.of(), room, Failback.NEVER, -1, FAILOVER_PERIOD_MILLIS, 0, false);
+            return new Policy(preferred, List.of(), room, Failback.NEVER, -1, FAILOVER_PERIOD_MILLIS, 0, false, false);
         }
 
         public Policy preferring(List<String> preferred) {
@@ -69,7 +75,8 @@ public record VirtualServer(
                     failovers,
                     failoverPeriodMillis,
                     replaceLostAfterMillis,
-                    noNewUsers);
+                    noNewUsers,
+                    staysPut);
         }
 
         public Policy with(RoomPolicy changed) {
@@ -81,7 +88,8 @@ public record VirtualServer(
                     failovers,
                     failoverPeriodMillis,
                     replaceLostAfterMillis,
-                    noNewUsers);
+                    noNewUsers,
+                    staysPut);
         }
 
         /// How long a node is down before its replica is made anew elsewhere; the greatest number for never.
@@ -91,7 +99,20 @@ public record VirtualServer(
                     : replaceLostAfterMillis == 0 ? REPLACE_LOST_AFTER_MILLIS : replaceLostAfterMillis;
         }
 
+        /// How long a copy for an heir is put off for a node that is away.
+        public long awaitsReturnMillis() {
+            return replaceLostAfterMillis > 0 ? replaceLostAfterMillis : REPLACE_LOST_AFTER_MILLIS;
+        }
+
+        /// Whether it may go back now to the node that it had to leave, if that spares a copy.
+        public boolean handsBack(long now) {
+            return failback.equals(Failback.NEVER) ? !staysPut : failback.allowed(now);
+        }
+
         public int needsLevel() {
+            if (staysPut) {
+                return ClusterImage.ACCIDENTS_LEVEL;
+            }
             return noNewUsers ? ClusterImage.ORGANISATION_LEVEL : replaceLostAfterMillis == 0 ? 1 : 2;
         }
 
@@ -101,7 +122,7 @@ public record VirtualServer(
             properties.put("preferred-owners", owners(preferredOwners));
             properties.put("possible-owners", owners(possibleOwners));
             properties.put("room", room.text());
-            properties.put("failback", failback.text());
+            properties.put("failback", failback.equals(Failback.NEVER) && !staysPut ? IF_NEEDED : failback.text());
             properties.put("failover-threshold", failovers < 0 ? "default" : Integer.toString(failovers));
             properties.put("failover-period", Long.toString(failoverPeriodMillis / 3_600_000));
             properties.put("replace-lost-after", minutes(replaceLostAfterMillis));
@@ -137,7 +158,8 @@ public record VirtualServer(
                     failovers,
                     failoverPeriodMillis,
                     replaceLostAfterMillis,
-                    noNewUsers);
+                    noNewUsers,
+                    staysPut);
         }
 
         private static List<String> others(List<String> names, String node) {

@@ -103,6 +103,7 @@ class LossStoriesTest extends ModelStories {
     /// An attempt to send a command may be late, and its sender has been answered on another.
     @Test
     void whatWasAnsweredAsDoneIsNotDoneLater() {
+        cluster.accepted(new Command.SetGroupProperty("vs1", "failback", "never"));
         Command asked = new Command.Request("r1", new Command.Move("vs1", "n1"));
         assertThat(cluster.accepted(asked)).contains("vs1 is on n1 already");
         cluster.kill("n1");

@@ -232,7 +232,8 @@ class PolicyTest extends ModelStories {
         assertThat(server("vs2").state()).isEqualTo(GroupState.FAILED);
         cluster.accepted(new Command.SetNodeDuty("n1", NodeDuty.ACTIVE));
         steps(300);
-        assertThat(owner("vs2")).isEqualTo("n1");
+        assertThat(owner("vs1")).isEqualTo("n1");
+        assertThat(owner("vs2")).as("where it has a replica").isEqualTo("n4");
         assertThat(server("vs2").state()).as(server("vs2").reason()).isEqualTo(GroupState.ONLINE);
     }
 
@@ -250,6 +251,9 @@ class PolicyTest extends ModelStories {
 
     @Test
     void failbackOnlyWhereThePolicySaysSoAndAfterAMinute() {
+        // With room for two no copy is needed, for which it would go back sooner.
+        List.of("vs1", "vs2", "vs3")
+                .forEach(name -> cluster.accepted(new Command.SetGroupProperty(name, "room", "stack 2")));
         cluster.accepted(new Command.SetGroupProperty("vs1", "failback", "immediate"));
         cluster.kill("n1");
         steps(50);

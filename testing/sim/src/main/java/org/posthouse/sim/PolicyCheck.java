@@ -3,7 +3,9 @@ package org.posthouse.sim;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.NodeDuty;
@@ -19,12 +21,16 @@ final class PolicyCheck {
 
     private final World world;
 
+    /// The nodes that each virtual server had to leave since it last moved for another reason.
+    private final SortedMap<String, SortedSet<String>> hadToLeave = new TreeMap<>();
+
     PolicyCheck(World world) {
         this.world = world;
     }
 
     /// Checks a version and the change that made it.
     void check(ClusterImage before, Change change, ClusterImage after) {
+        after.virtualServers().values().forEach(server -> noteDeparture(before, server));
         for (int k = 0; k < change.events().size(); k++) {
             SiteCheck.checkEvent(before, change.events().get(k));
             if (judged(change.events().get(k))) {
@@ -42,6 +48,22 @@ final class PolicyCheck {
                 votes % 2 == 1 && votes >= REPLICAS,
                 Invariant.ODD_VOTES,
                 "the cluster group has " + votes + " votes: " + after.clusterGroup());
+    }
+
+    private void noteDeparture(ClusterImage before, VirtualServer server) {
+        VirtualServer was = before.virtualServers().get(server.name());
+        Optional<String> from = was.opened().map(VirtualServer.Opened::node);
+        Optional<String> to = server.opened().map(VirtualServer.Opened::node);
+        if (from.isEmpty() || from.equals(to)) {
+            return;
+        }
+        Node left = before.nodes().get(from.get());
+        if (was.move().map(VirtualServer.Move::target).equals(to)
+                && (left == null || left.duty() != NodeDuty.DRAINING)) {
+            hadToLeave.remove(server.name());
+        } else {
+            hadToLeave.computeIfAbsent(server.name(), _ -> new TreeSet<>()).add(from.get());
+        }
     }
 
     /// What a tick leaves, if its events are applied: no heir without room. A command may take the room away; the
@@ -167,8 +189,17 @@ final class PolicyCheck {
         boolean crowded = !room(then, server, owner);
         boolean back = server.policy().failback().allowed(change.at())
                 && server.policy().rank(move.target()) < server.policy().rank(owner);
+        String failback = server.policy().settings().get("failback");
+        boolean handedBack = hadToLeave
+                        .getOrDefault(server.name(), new TreeSet<>())
+                        .contains(move.target())
+                && (failback.equals("if-needed") || server.policy().failback().allowed(change.at()))
+                && (server.shared().isPresent() || server.replicas().on(move.target()))
+                && (then.nodes().values().stream().anyMatch(node -> !node.site().isEmpty())
+                        || then.virtualServers().values().stream()
+                                .anyMatch(other -> other.replicas().on(owner) && !room(then, other, owner)));
         Violation.unless(
-                asked || failed || givenAway || crowded || back,
+                asked || failed || givenAway || crowded || back || handedBack,
                 Invariant.NOTHING_GOES_BACK_UNASKED,
                 server.name() + " is moved from " + owner + " to " + move.target() + ": " + move.reason());
         Violation.unless(

@@ -129,7 +129,8 @@ public final class MachineCluster extends RunningCluster {
         return start(folder, nodes, virtualServers, 0, own, MachineSize.SMALL);
     }
 
-    private static MachineCluster start(
+    /// Makes and starts one of any layout and size.
+    public static MachineCluster start(
             Path folder, int nodes, int virtualServers, int frontEndsHere, Set<Own> own, MachineSize size)
             throws IOException {
         Path root = launcher().orElseThrow(() -> new IOException(missing().orElseThrow()));

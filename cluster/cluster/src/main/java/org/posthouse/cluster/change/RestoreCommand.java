@@ -62,7 +62,8 @@ public sealed interface RestoreCommand extends Command.Family {
                             policy.failovers(),
                             policy.failoverPeriodMillis(),
                             policy.replaceLostAfterMillis(),
-                            policy.noNewUsers()),
+                            policy.noNewUsers(),
+                            policy.staysPut()),
                     "policy restored"));
             List<VirtualServer.Resource> wanted = saved.resources().values().stream()
                     .filter(RestoreCommand::portable)

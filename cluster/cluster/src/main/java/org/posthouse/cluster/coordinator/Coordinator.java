@@ -158,12 +158,14 @@ public final class Coordinator {
         raiseFeatureLevel(draft);
         Disks.plan(draft);
         recordOpens(draft);
+        HandBackPlanner.note(draft, image);
         ReplicaPlanner.advance(draft);
         FailoverPlanner.plan(draft);
         OwnerPlanner.plan(draft);
         FarCopyPlanner.release(draft);
         ReplicaPlanner.replenish(draft);
         SitePlanner.plan(draft);
+        HandBackPlanner.settle(draft, image);
         FarCopyPlanner.plan(draft);
         SeatPlanner.plan(draft);
         AddressPlanner.plan(draft);
@@ -287,6 +289,9 @@ public final class Coordinator {
         }
         if (!server.formed()) {
             return refused(server.name() + " is still being formed; try again in a moment");
+        }
+        if (server.move().filter(move -> move.target().equals(target.name())).isPresent()) {
+            return unchanged(server.name() + " is being moved to " + target.name());
         }
         if (server.move().isPresent()) {
             return refused(server.name() + " is being moved to "

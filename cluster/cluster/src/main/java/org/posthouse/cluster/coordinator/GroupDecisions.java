@@ -49,6 +49,9 @@ public final class GroupDecisions {
         try {
             VirtualServer.Policy changed = changed(image, server.policy(), command.property(), command.value());
             String what = command.property() + " is now " + command.value();
+            if (command.property().equals("failback") && command.value().equals("never") && !changed.staysPut()) {
+                what += ", but only until the upgrade is finished; set it again then";
+            }
             return changed.equals(server.policy())
                     ? Coordinator.unchanged(server.name() + ": " + what)
                     : Coordinator.decided(
@@ -68,6 +71,7 @@ public final class GroupDecisions {
         long period = policy.failoverPeriodMillis();
         long replaceLostAfter = policy.replaceLostAfterMillis();
         boolean noNewUsers = policy.noNewUsers();
+        boolean staysPut = policy.staysPut();
         switch (property) {
             case "new-users" ->
                 noNewUsers = switch (value) {
@@ -78,7 +82,10 @@ public final class GroupDecisions {
             case "preferred-owners" -> preferred = nodes(image, value);
             case "possible-owners" -> possible = nodes(image, value);
             case "room" -> room = RoomPolicy.parse(value);
-            case "failback" -> failback = Failback.parse(value);
+            case "failback" -> {
+                failback = failback(value);
+                staysPut = value.equals("never") && image.featureLevel() >= ClusterImage.ACCIDENTS_LEVEL;
+            }
             case "failover-threshold" ->
                 failovers = value.equals("default") ? -1 : (int) ResourcePolicy.number(property, value, 0, 1000);
             case "failover-period" ->
@@ -107,7 +114,15 @@ public final class GroupDecisions {
             }
         }
         return new VirtualServer.Policy(
-                preferred, possible, room, failback, failovers, period, replaceLostAfter, noNewUsers);
+                preferred, possible, room, failback, failovers, period, replaceLostAfter, noNewUsers, staysPut);
+    }
+
+    private static Failback failback(String value) {
+        try {
+            return value.equals(VirtualServer.Policy.IF_NEEDED) ? Failback.NEVER : Failback.parse(value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage().replaceFirst("'never'", "'if-needed', 'never'"), e);
+        }
     }
 
     /// @param value names with commas between; `any` for none

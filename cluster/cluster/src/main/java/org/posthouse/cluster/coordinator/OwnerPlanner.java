@@ -101,8 +101,10 @@ final class OwnerPlanner {
     ///
     /// @param suits what is wanted of that node besides
     static Optional<String> taker(Draft draft, VirtualServer server, Predicate<String> suits) {
-        return next(draft, server, suits)
-                .or(() -> newcomers(draft, server).filter(suits).findFirst());
+        return next(draft, server, suits).or(() -> newcomers(draft, server)
+                .filter(suits)
+                .findFirst()
+                .filter(_ -> !HandBackPlanner.sparesCopyForOwner(draft, server)));
     }
 
     /// Who is to take the virtual server from its owner as it is: the heir, else the next in order; one whose disk is
@@ -168,6 +170,7 @@ final class OwnerPlanner {
         newcomers(draft, server)
                 .filter(isBetter)
                 .findFirst()
+                .filter(_ -> !HandBackPlanner.sparesCopyForHeir(draft, server))
                 .ifPresent(node -> ReplicaPlanner.makeRoomAt(
                         draft, server, node, "its heir is to be there: no other replica's node has room"));
         dropHeirWithoutRoom(draft, name);
@@ -178,7 +181,7 @@ final class OwnerPlanner {
     }
 
     /// An heir that is only away keeps the place: when it returns, nothing has to be planned anew.
-    private static void dropHeirWithoutRoom(Draft draft, String name) {
+    static void dropHeirWithoutRoom(Draft draft, String name) {
         VirtualServer server = draft.virtualServer(name);
         Optional<String> heir = server.permission().heir();
         if (heir.isPresent() && !mayTake(draft.image(), server, heir.get())) {
@@ -229,6 +232,7 @@ final class OwnerPlanner {
         }
         newcomers(draft, server)
                 .findFirst()
+                .filter(_ -> !HandBackPlanner.sparesCopyForOwner(draft, server))
                 .ifPresent(node -> ReplicaPlanner.makeRoomAt(
                         draft, server, node, lost + " and no live node with a replica has room"));
     }

@@ -13,8 +13,8 @@ import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 
-/// Spreads the voting replicas and the heir of each virtual server over sites. It never moves an owner, and acts only
-/// while all voters live. Each step is a strict improvement, so it comes to an end.
+/// Spreads the voting replicas and the heir of each virtual server over sites. It moves no owner but by a
+/// hand-back, and acts only while all voters live. Each step is a strict improvement, so it comes to an end.
 final class SitePlanner {
     private static final String FOR_REPLICAS = "its replicas are spread over the sites";
     private static final String FOR_HEIR = "its heir is to take over when the owner's site is lost";
@@ -60,10 +60,20 @@ final class SitePlanner {
         if (!SiteSpread.active(draft.image())) {
             return;
         }
+        // Heirs that have a replica come first: each change of one may make a copy for another needless.
+        for (String name : draft.virtualServers()) {
+            VirtualServer server = draft.virtualServer(name);
+            if (settled(draft, server)) {
+                betterHolder(draft, server)
+                        .filter(node -> !draft.facts.farBehind(name, node))
+                        .ifPresent(
+                                node -> draft.permit(name, server.permission().owner(), Optional.of(node), FOR_HEIR));
+            }
+        }
         for (String name : draft.virtualServers()) {
             VirtualServer server = draft.virtualServer(name);
             if (settled(draft, server) && !spreadReplicas(draft, server)) {
-                server.permission().heir().ifPresent(heir -> improveHeir(draft, server, heir));
+                server.permission().heir().ifPresent(heir -> copyForHeir(draft, server, heir));
             }
         }
     }
@@ -99,21 +109,27 @@ final class SitePlanner {
         return false;
     }
 
-    private static void improveHeir(Draft draft, VirtualServer server, String heir) {
+    /// A node with a replica that would be a better heir than the present one.
+    private static Optional<String> betterHolder(Draft draft, VirtualServer server) {
+        ClusterImage image = draft.image();
+        return server.permission()
+                .heir()
+                .filter(heir -> image.nodes().get(heir).up())
+                .map(heir -> cover(image, server, heir))
+                .filter(now -> now != Cover.FULL)
+                .flatMap(now -> OwnerPlanner.successors(draft, server)
+                        .filter(node -> Disks.well(image, node)
+                                && cover(image, server, node).compareTo(now) < 0)
+                        .findFirst());
+    }
+
+    private static void copyForHeir(Draft draft, VirtualServer server, String heir) {
         ClusterImage image = draft.image();
         Cover now = cover(image, server, heir);
-        if (now == Cover.FULL || !image.nodes().get(heir).up()) {
-            return;
-        }
-        Optional<String> holder = OwnerPlanner.successors(draft, server)
-                .filter(node ->
-                        Disks.well(image, node) && cover(image, server, node).compareTo(now) < 0)
-                .findFirst();
-        if (holder.isPresent()) {
-            if (!draft.facts.farBehind(server.name(), holder.get())) {
-                draft.permit(server.name(), server.permission().owner(), holder, FOR_HEIR);
-            }
-        } else if (server.replicas().voters().stream().allMatch(voter -> draft.facts.justHeard(voter.node()))) {
+        if (now != Cover.FULL
+                && image.nodes().get(heir).up()
+                && betterHolder(draft, server).isEmpty()
+                && server.replicas().voters().stream().allMatch(voter -> draft.facts.justHeard(voter.node()))) {
             newcomers(draft, server)
                     .filter(node -> OwnerPlanner.mayTake(image, server, node)
                             && cover(image, server, node).compareTo(now) < 0
@@ -162,6 +178,8 @@ final class SitePlanner {
     }
 
     private static void replace(Draft draft, VirtualServer server, Replica old, String to, String reason) {
-        ReplicaPlanner.start(draft, server.name(), ReplicaPlanner.voter(draft, to), Optional.of(old), reason);
+        if (!HandBackPlanner.sparesCopyForSites(draft, server)) {
+            ReplicaPlanner.start(draft, server.name(), ReplicaPlanner.voter(draft, to), Optional.of(old), reason);
+        }
     }
 }

@@ -31,7 +31,14 @@ public record Survival(boolean survives, String reason) {
         }
         Optional<String> heir = server.permission().heir();
         if (heir.isEmpty()) {
-            return no("it has no heir: no other node has room");
+            boolean room = image.nodes().values().stream()
+                    .anyMatch(other -> other.up()
+                            && !other.name().equals(owner)
+                            && OwnerPlanner.mayTake(image, server, other.name()));
+            return no(
+                    room && server.shared().isEmpty()
+                            ? "it has no heir yet: a node with room gets a replica, unless one that returns spares that"
+                            : "it has no heir: no other node has room");
         }
         Node node = image.nodes().get(heir.get());
         if (!node.up()) {

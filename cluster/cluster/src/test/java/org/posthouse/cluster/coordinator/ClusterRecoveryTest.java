@@ -182,6 +182,7 @@ final class ClusterRecoveryTest {
                 policy.failovers(),
                 policy.failoverPeriodMillis(),
                 0,
+                false,
                 false);
         for (String server : List.of("vs1", "vs2")) {
             image = image.with(new Event.GroupPolicySet(server, stack, "room"), image.version() + 1, NOW);

@@ -56,7 +56,8 @@ class CoordinatorTest extends ModelStories {
     }
 
     @Test
-    void nothingMovesBackWhenTheOwnerReturns() {
+    void withoutFailbackNothingMovesBackWhenTheOwnerReturns() {
+        cluster.accepted(new Command.SetGroupProperty("vs1", "failback", "never"));
         cluster.kill("n1");
         steps(30);
         cluster.start("n1", false);
@@ -68,6 +69,7 @@ class CoordinatorTest extends ModelStories {
 
     @Test
     void aMoveToANodeWithoutReplicaMakesOneFirst() {
+        cluster.accepted(new Command.SetGroupProperty("vs1", "failback", "never"));
         cluster.kill("n1");
         steps(30);
         cluster.start("n1", false);
@@ -230,6 +232,7 @@ class CoordinatorTest extends ModelStories {
     /// The replica of vs2 that n1 gets on its return, as heir.
     private Replica beingFilled() {
         if (server("vs1").permission().owner().equals("n1")) {
+            cluster.accepted(new Command.SetGroupProperty("vs1", "failback", "never"));
             cluster.kill("n1");
             steps(30);
             cluster.start("n1", false);

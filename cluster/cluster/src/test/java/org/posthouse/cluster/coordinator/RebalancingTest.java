@@ -98,6 +98,7 @@ class RebalancingTest extends ModelStories {
     @Test
     void preferredOwnersGetTheirsBack() {
         begin(4, 3, "one-per-node");
+        cluster.accepted(new Command.SetGroupProperty("vs3", "failback", "never"));
         String home = server("vs3").permission().owner();
         cluster.kill(home);
         await(

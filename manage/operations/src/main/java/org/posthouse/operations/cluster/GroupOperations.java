@@ -223,8 +223,8 @@ public final class GroupOperations {
             needs = MANAGE_CLUSTER,
             is = {CHANGE, TEXT},
             help = "Show or set a virtual server's policy: preferred-owners and possible-owners"
-                    + " (comma-separated nodes, or 'any'), room ('one-per-node' or 'stack N'), failback ('never',"
-                    + " 'immediate', or UTC hours such as '22-4'), failover-threshold (a number; 'default' is"
+                    + " (comma-separated nodes, or 'any'), room ('one-per-node' or 'stack N'), failback ('if-needed',"
+                    + " 'never', 'immediate', or UTC hours such as '22-4'), failover-threshold (a number; 'default' is"
                     + " nodes - 1), failover-period (hours), replace-lost-after (minutes until a down node's"
                     + " replica is rebuilt elsewhere, or 'never'; 'default' is 15), new-users ('yes' or 'no').")
     record Prop(

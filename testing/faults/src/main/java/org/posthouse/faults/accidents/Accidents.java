@@ -33,6 +33,8 @@ final class Accidents {
         all.add(new DeletedEvent());
 
         // Mail flow and catching up
+        all.add(new MovedRecipient());
+        all.add(new Reboots());
 
         // Ports, links and what status says
         all.add(new BlockedPort());

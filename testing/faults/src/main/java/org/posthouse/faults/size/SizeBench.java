@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.posthouse.bench.Conditions;
@@ -38,7 +39,9 @@ public final class SizeBench implements Callable<Integer> {
         DISK,
         REFILL,
         CATCH_UP,
-        SPACE
+        SPACE,
+        /// Has a cluster of its own.
+        REBOOT
     }
 
     /// The two stores.
@@ -64,13 +67,14 @@ public final class SizeBench implements Callable<Integer> {
     @Option(
             names = "--lines",
             split = ",",
-            description = "FAILOVER includes start-up, search and JMAP; CATCH_UP includes the snapshot pause.")
+            description = "FAILOVER includes start-up, search and JMAP; CATCH_UP includes the snapshot pause; REBOOT"
+                    + " fills a cluster of four nodes.")
     private List<Part> parts = List.of(Part.values());
 
     @Option(names = "--sizes", split = ",", description = "Which sizes to measure.")
     private List<Scale> scales = List.of(Scale.values());
 
-    @Option(names = "--rounds", description = "Failovers at each size.")
+    @Option(names = "--rounds", description = "Failovers and reboots at each size.")
     private int rounds = 5;
 
     @Option(names = "--link-megabits", description = "Rate of the link over which a node is refilled.")
@@ -112,7 +116,12 @@ public final class SizeBench implements Callable<Integer> {
         disk = new SizeDisk(mail(Scale.SMALLER), parent);
         for (Scale scale : EnumSet.copyOf(scales)) {
             try {
-                measure(scale);
+                if (parts.stream().anyMatch(part -> part != Part.REBOOT)) {
+                    measure(scale);
+                }
+                if (parts.contains(Part.REBOOT)) {
+                    measureReboots(scale);
+                }
             } catch (IOException | RuntimeException e) {
                 report.failed(scale + ": " + e);
             }
@@ -143,6 +152,19 @@ public final class SizeBench implements Callable<Integer> {
         return (scaled(scale, megabytes) + 2L * missed + 5_000) * 1_000_000;
     }
 
+    /// The nodes share the folder's disk, and hold three copies of the mail among them.
+    private void measureReboots(Scale scale) throws IOException {
+        Path folder = Files.createTempDirectory(parent, "posthouse-size");
+        report.say("%s: starting four nodes in %s", scale, folder);
+        MachineSize size = new MachineSize(SizeCluster.JAVA_OPTIONS, 0, false);
+        try (MachineCluster machines =
+                MachineCluster.start(folder, SizeReboots.NODES, SizeReboots.VIRTUAL_SERVERS, 1, Set.of(), size)) {
+            SizeCluster cluster = new SizeCluster(machines, mail(scale), Duration.ofSeconds(waitSeconds), report);
+            cluster.fill(results.column(scale));
+            SizeReboots.measure(cluster, results.column(scale), rounds, seed);
+        }
+    }
+
     private void measure(Scale scale) throws IOException {
         Path folder = Files.createTempDirectory(parent, "posthouse-size");
         report.say("%s: starting; logs in %s", scale, folder);
@@ -161,6 +183,7 @@ public final class SizeBench implements Callable<Integer> {
                         case REFILL -> SizeCopies.refill(cluster, column, megabits);
                         case CATCH_UP -> SizeCopies.catchUp(cluster, column, missed);
                         case SPACE -> SizeDisk.spaceBack(cluster, column);
+                        case REBOOT -> {}
                     }
                 } catch (IOException | RuntimeException e) {
                     report.failed(scale + " " + part + ": " + e);

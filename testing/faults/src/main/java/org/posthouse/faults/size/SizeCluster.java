@@ -33,6 +33,7 @@ final class SizeCluster {
     /// delay line that measure them.
     static final String JAVA_OPTIONS = "-Xmx2g -Dposthouse.priority.keep=true";
 
+    private static final int REPLICAS = 3;
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration WARM_LIMIT = Duration.ofSeconds(60);
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(8);
@@ -46,10 +47,13 @@ final class SizeCluster {
     /// Where the running process of each node began in its log.
     private final Map<String, Long> logStart = new TreeMap<>();
 
+    private final ClusterStatus layout;
+
     private long mailBytes;
 
     /// @param limit for each long wait
-    SizeCluster(MachineCluster machines, SizeMail mail, Duration limit, CampaignReport report) {
+    SizeCluster(MachineCluster machines, SizeMail mail, Duration limit, CampaignReport report) throws IOException {
+        this.layout = machines.status();
         this.machines = machines;
         this.mail = mail;
         this.limit = limit;
@@ -75,18 +79,30 @@ final class SizeCluster {
                 mail.users(),
                 mailBytes / 1e3 / millisSince(start),
                 (cpuMillis() - cpuBefore) / 1e3);
-        if (poll(limit, () -> onAll(node -> textIndexed(node) >= mail.messages() && jmapIndexed(node)))) {
+        if (poll(limit, () -> textIndexed() >= REPLICAS * mail.messages() && onAll(this::jmapIndexed))) {
             report.say("all nodes have indexed it");
         } else {
-            report.failed("indexing timed out, which affects the figures; n1 has " + textIndexed("n1") + " messages");
+            report.failed(
+                    "indexing timed out, which affects the figures; the replicas have " + textIndexed() + " messages");
         }
     }
 
-    private long textIndexed(String node) throws IOException {
-        Path progress = disk(node).resolve("node/fulltext/vs1/progress");
-        Matcher indexed =
-                Pattern.compile("indexed (\\d+)").matcher(Files.exists(progress) ? Files.readString(progress) : "");
-        return indexed.find() ? Long.parseLong(indexed.group(1)) : 0;
+    /// The messages in the text indexes of all replicas.
+    private long textIndexed() throws IOException {
+        long messages = 0;
+        for (ClusterStatus.VirtualServer server : layout.virtualServers()) {
+            for (ClusterStatus.Replica replica : server.replicas()) {
+                Path progress = disk(replica.node()).resolve("node/fulltext/" + server.name() + "/progress");
+                Matcher indexed = Pattern.compile("indexed (\\d+)")
+                        .matcher(Files.exists(progress) ? Files.readString(progress) : "");
+                messages += indexed.find() ? Long.parseLong(indexed.group(1)) : 0;
+            }
+        }
+        return messages;
+    }
+
+    private List<String> nodes() {
+        return layout.nodes().stream().map(ClusterStatus.Node::name).toList();
     }
 
     private boolean jmapIndexed(String node) throws IOException {
@@ -116,7 +132,7 @@ final class SizeCluster {
     }
 
     private long cpuMillis() {
-        return NODES.stream()
+        return nodes().stream()
                 .mapToLong(node -> Processes.cpuMillis(machines.pid(node)))
                 .sum();
     }
@@ -189,7 +205,7 @@ final class SizeCluster {
 
     /// Starts every process that does not run.
     void recover() throws IOException {
-        for (String node : NODES) {
+        for (String node : nodes()) {
             if (!Processes.alive(machines.pid(node))) {
                 machines.startNode(node);
             }
@@ -238,8 +254,8 @@ final class SizeCluster {
         boolean holds(String node) throws IOException;
     }
 
-    private static boolean onAll(NodeCheck check) throws IOException {
-        for (String node : NODES) {
+    private boolean onAll(NodeCheck check) throws IOException {
+        for (String node : nodes()) {
             if (!check.holds(node)) {
                 return false;
             }

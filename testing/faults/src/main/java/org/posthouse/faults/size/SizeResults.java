@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.posthouse.bench.Table;
 import org.posthouse.faults.CampaignReport;
+import org.posthouse.faults.Reboot;
 import org.posthouse.faults.size.SizeBench.Part;
 import org.posthouse.faults.size.SizeBench.Scale;
 
@@ -43,7 +44,11 @@ final class SizeResults {
         COPY_NETWORK(Part.CATCH_UP, "catch-up beyond the log: network / missed", Goal.AT_MOST, 1.5),
         COPY_DISK(Part.CATCH_UP, "catch-up beyond the log: extra disk / missed", Goal.AT_MOST, 1.5),
         PAUSE(Part.CATCH_UP, "longest write pause across a snapshot, ms", Goal.GROWTH, GROWTH_MAX),
-        SPACE(Part.SPACE, "space back after deleting 45%, %", Goal.AT_LEAST, SizeDisk.BACK_PERCENT_MIN);
+        SPACE(Part.SPACE, "space back after deleting 45%, %", Goal.AT_LEAST, SizeDisk.BACK_PERCENT_MIN),
+        REBOOT_SAFE(
+                Part.REBOOT, "reboot with four nodes: safe again, longest, s", Goal.AT_MOST, Reboot.SAFE_SECONDS_MAX),
+        REBOOT_NETWORK(Part.REBOOT, "reboot with four nodes: network until then, MB", Goal.GROWTH, GROWTH_MAX),
+        REBOOT_REPLICAS(Part.REBOOT, "reboot with four nodes: new replicas", Goal.AT_MOST, 0);
 
         private final Part part;
         private final String title;

@@ -1,0 +1,46 @@
+package org.posthouse.faults;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.posthouse.testkit.ClusterStatus;
+import org.posthouse.testkit.MachineCluster;
+
+/// What the return of a node has cost.
+///
+/// @param seconds from its start until `status` says that the loss of every owner is survived
+/// @param megabytes over its network link in that time, in both directions
+/// @param newReplicas how many replicas there are that were not there before it left
+public record Reboot(double seconds, double megabytes, int newReplicas) {
+    public static final int SAFE_SECONDS_MAX = 15;
+
+    /// Starts a node, and resumes it if it is drained.
+    public interface Start {
+        void run() throws IOException;
+    }
+
+    /// Brings a node back, and waits until the cluster is safe.
+    ///
+    /// @param before a status from before the node left
+    public static Reboot measure(MachineCluster cluster, String node, ClusterStatus before, Duration limit, Start start)
+            throws IOException {
+        long bytes = cluster.link(node).bytes();
+        long begun = System.nanoTime();
+        start.run();
+        ClusterStatus after = cluster.await(
+                "the cluster is safe", limit, status -> status.node(node).up() && status.online() && status.safe());
+        double seconds = (System.nanoTime() - begun) / 1e9;
+        Set<String> known = replicas(before);
+        long added =
+                replicas(after).stream().filter(each -> !known.contains(each)).count();
+        return new Reboot(seconds, (double) (cluster.link(node).bytes() - bytes) / 1e6, (int) added);
+    }
+
+    private static Set<String> replicas(ClusterStatus status) {
+        return status.virtualServers().stream()
+                .flatMap(server -> server.replicas().stream()
+                        .map(replica -> server.name() + " " + replica.node() + "." + replica.incarnation()))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,50 @@
+package org.posthouse.faults.size;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.posthouse.faults.Campaign;
+import org.posthouse.faults.Figures;
+import org.posthouse.faults.Ledger;
+import org.posthouse.faults.Load;
+import org.posthouse.faults.Reboot;
+import org.posthouse.faults.size.SizeResults.Column;
+import org.posthouse.faults.size.SizeResults.Line;
+import org.posthouse.testkit.ClusterStatus;
+
+/// What it costs to reboot one owner after the other, with three active nodes and a passive one, while mail arrives.
+final class SizeReboots {
+    static final int NODES = 4;
+    static final int VIRTUAL_SERVERS = 3;
+
+    private static final Load.Pace PACE = new Load.Pace(4, 70, 4_000);
+    private static final Duration DOWN = Duration.ofSeconds(5);
+
+    private SizeReboots() {}
+
+    static void measure(SizeCluster cluster, Column column, int rounds, long seed) throws IOException {
+        Figures megabytes = new Figures();
+        double longest = 0;
+        int replicas = 0;
+        try (Load load = Load.start(cluster.machines, new Ledger(), PACE, seed)) {
+            for (int round = 0; round < rounds; round++) {
+                ClusterStatus before = cluster.awaitSafe();
+                String owner =
+                        before.virtualServers().get(round % VIRTUAL_SERVERS).owner();
+                cluster.kill(owner);
+                Campaign.letPass(DOWN);
+                Reboot reboot = Reboot.measure(
+                        cluster.machines, owner, before, cluster.limit, () -> cluster.machines.startNode(owner));
+                cluster.report.say(
+                        "round %d, %s killed: safe %.1f s after its start, network %.1f MB, %d new replicas",
+                        round + 1, owner, reboot.seconds(), reboot.megabytes(), reboot.newReplicas());
+                megabytes.add(reboot.megabytes());
+                longest = Math.max(longest, reboot.seconds());
+                replicas += reboot.newReplicas();
+            }
+            load.stop();
+        }
+        column.put(Line.REBOOT_SAFE, longest);
+        column.put(Line.REBOOT_NETWORK, megabytes.median());
+        column.put(Line.REBOOT_REPLICAS, replicas);
+    }
+}
