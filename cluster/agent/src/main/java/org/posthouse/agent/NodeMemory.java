@@ -119,6 +119,16 @@ final class NodeMemory {
         }
     }
 
+    /// Withdraws every [#discard]: an operator has recovered the cluster from these replicas.
+    void trustAgain() throws IOException {
+        lock.lock();
+        try {
+            save(new State(state.incarnation(), state.held(), state.witness(), null, false));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// Never waits for the disk.
     Optional<Discard> discarded(String group) {
         return Optional.ofNullable(state.discarded().get(group));

@@ -212,6 +212,7 @@ public final class NodeRecovery {
         for (String group : groups) {
             recovery.commit(new GroupName(group), successor);
         }
+        new NodeMemory(folder.resolve("agent")).trustAgain();
         // The node deletes what the image does not want it to have.
         for (String server : lost) {
             setAside(folder.resolve("raft").resolve(server));

@@ -71,6 +71,9 @@ class NodeRecoveryTest {
                     .hasMessageContaining("in use");
             cluster.stopAll();
             cluster.wipe("n3");
+            // A survivor may be one that has found itself rolled back.
+            new NodeMemory(cluster.folder("n1").resolve("agent"))
+                    .discard(List.of("cluster", "vs1", "vs2"), NodeMemory.Discard.ROLLED_BACK, true);
 
             NodeRecovery found = NodeRecovery.look(cluster.folder("n1"), cluster.id, "n1");
             assertThat(found.held().keySet()).containsExactly("cluster", "vs1", "vs2");
