@@ -7,6 +7,7 @@
 /// | `CoordinatorMachine` | [CoordinatorLoop] | commands and ticks, while this node leads that group |
 /// | `LeaseMachine` | [LeaseLoop] | the coordinator's side of the node lease; [Leases] is the node's |
 /// | `HeartbeatExchange` | [Heartbeats] | what this node tells the others, and has heard |
+/// | `RollbackMachine` | [RollbackWatch] | whether this node's disk was rolled back, or this process is a clone |
 /// | `DutyMachine` | [Duties], [DutyWorker] | replicas, members, leadership, opening, shared folders |
 ///
 /// - [ClusterReplica] applies the cluster group's log, which makes the image.
@@ -17,7 +18,8 @@
 /// - [StatusGatherer], [NodeTests] and [Evidence] answer `status`, `validate` and `case`.
 ///
 /// On disk, in the node's folder: `raft/` (replication), `store/NAME/` (mail), `agent/node.json` (under which
-/// incarnation this node began, and which groups it has held since), `agent/inputs/` (what this node decided as
+/// incarnation this node began, and which groups it has held since), `agent/runs.json` (its runs, and those of its
+/// peers), `agent/inputs/` (what this node decided as
 /// coordinator, and upon what; `posthouse case` decides it again), `removed/NAME.INCARNATION/`
 /// (`raft` and `store` of a replica whose virtual server was deleted: nothing here reads it again).
 ///
