@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param reason why it is in that state; never empty once it was seen
 /// @param duty whether an operator lets it take things over
 /// @param types of resources that it can bring online, as its process told; empty before it first ran
-/// @param remains replicas of deleted virtual servers that it has not said to have put aside
+/// @param remains replicas of deleted or recovered virtual servers that it has not said to have put aside
 /// @param witness whether it only votes and keeps a log, and hosts nothing: see [Witness]
 /// @param disk what is wrong with its disk
 /// @param tries to make a replica there that failed, until one succeeds

@@ -51,7 +51,7 @@ record FarCopySwitch(Recovering recovering, ClusterImage image, Node node) {
                 - Mail that was accepted after those times may be lost. Its senders were told that it had
                   arrived, and will not send it again.
                 - Later flags, moves and deletions are undone. Queued mail may be sent a second time.
-                - A mail program that had already fetched lost mail must download its folders again.
+                - Mail programs keep what they have, but drop their copies of the lost mail.
                 """
                 + "- Users and settings are as of their last change known here"
                 + (settings.lastMillis() < 0 ? "" : ", " + Recovering.time(settings.lastMillis(), now)) + ".\n"

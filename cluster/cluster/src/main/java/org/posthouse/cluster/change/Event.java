@@ -475,8 +475,7 @@ public sealed interface Event {
             case GroupDeleted e -> Optional.of(e.virtualServer() + " was deleted: an operator asked for it");
             case GroupRenamed e -> e.told();
             case RemainsPutAside e ->
-                Optional.of(e.group() + ": what " + e.node() + "." + e.incarnation()
-                        + " held of the deleted virtual server was put aside");
+                Optional.of(e.group() + ": what " + e.node() + "." + e.incarnation() + " held of it was put aside");
             case GroupWanted e -> e.told();
             case GroupPolicySet e -> Optional.of(e.virtualServer() + ": " + e.what());
             case FailoverCounted e -> Optional.of(e.virtualServer() + " fails over: " + e.reason());

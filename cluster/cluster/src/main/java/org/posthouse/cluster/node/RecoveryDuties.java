@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.node.NodeDecisions.Local;
 import org.posthouse.cluster.node.NodeDecisions.LocalGroup;
 import org.posthouse.cluster.recovery.RecoveredGroups;
@@ -13,7 +14,24 @@ final class RecoveryDuties {
     private RecoveryDuties() {}
 
     static Optional<Duty> duty(ClusterImage image, Local local, String group) {
-        return givenUp(image, local, group).or(() -> renewal(image, local, group));
+        return givenUp(image, local, group)
+                .or(() -> renewal(image, local, group))
+                .or(() -> outdated(image, local, group));
+    }
+
+    /// Two replicas that were given up can elect each other before their nodes have the newer image. They must not open
+    /// while a peer is heard to serve a later generation.
+    private static Optional<Duty> outdated(ClusterImage image, Local local, String group) {
+        LocalGroup state = local.groups().get(group);
+        var known = image.virtualServers().get(group).opened();
+        if (state == null || !state.leading() || state.open() || known.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean superseded = local.peers().values().stream()
+                .filter(peer -> !peer.node().equals(local.node()))
+                .flatMap(peer -> Optional.ofNullable(peer.groups().get(group)).flatMap(Facts.Membership::open).stream())
+                .anyMatch(epoch -> epoch.generation() > known.get().epoch().generation());
+        return superseded ? Optional.of(new Duty.FetchImage(group)) : Optional.empty();
     }
 
     /// A replica that was given up may hold the only copy of some mail, so it is neither deleted nor refilled.

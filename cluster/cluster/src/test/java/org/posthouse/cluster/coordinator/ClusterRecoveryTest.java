@@ -24,6 +24,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.node.Duty;
 import org.posthouse.cluster.node.LeaseWord;
 import org.posthouse.cluster.node.NodeDecisions;
 import org.posthouse.cluster.node.Seat;
@@ -202,6 +203,33 @@ final class ClusterRecoveryTest {
                 new TreeSet<>(),
                 new TreeSet<>(List.of("vs2")),
                 new TreeSet<>(List.of("vs2")));
+    }
+
+    @Test
+    void aReplicaThatWasGivenUpDoesNotOpenBesideALaterGeneration() {
+        ClusterImage old = before();
+        List<Seat> seats = NodeDecisions.wanted(old, "vs2", new TreeMap<>());
+        var leading = new TreeMap<>(Map.of("vs2", new NodeDecisions.LocalGroup(1, true, true, seats, false, false)));
+        for (long generation : List.of(1L, 80L)) {
+            var open = new Facts.Membership(
+                    1,
+                    true,
+                    Optional.of(new OpenEpoch(generation, 600)),
+                    9,
+                    600,
+                    600,
+                    seats,
+                    false,
+                    new TreeMap<>(),
+                    0);
+            var peer = new Facts.Heartbeat(
+                    "n1", 1, 1, 60_000, new TreeMap<>(Map.of("vs2", open)), 1, new LeaseWord(0, new TreeMap<>()));
+            var fresh = new TreeSet<>(List.of("vs2"));
+            var local = new NodeDecisions.Local(
+                    "n2", 1, 60_000, leading, new TreeMap<>(Map.of("n1", peer)), fresh, fresh, fresh);
+            assertThat(NodeDecisions.duties(old, local).contains(new Duty.FetchImage("vs2")))
+                    .isEqualTo(generation == 80);
+        }
     }
 
     @Test

@@ -93,6 +93,11 @@ public final class GroupRecoveryOperations {
                     survivor.isPresent() ? "replica" : restores ? "backup" : "nothing", node, givenUp, yes);
         }
 
+        @Override
+        public Object text(Recovered result) {
+            return "";
+        }
+
         /// The one that has applied most. One that was never filled has nothing.
         private Optional<StatusReport.ReplicaStatus> survivor(Invocation call, ClusterImage image, VirtualServer server)
                 throws IOException {
@@ -119,7 +124,7 @@ public final class GroupRecoveryOperations {
                     .orElse(
                             point.isEmpty()
                                     ? "begins empty.\n- LOST is all its mail."
-                                    : "is restored from the backup.\n- LOST is all mail and every change since the restore point "
+                                    : "is restored from the backup.\n- LOST is every change since restore point "
                                             + point + ".");
             String nodes = givenUp.stream()
                     .map(node -> node + " (" + image.nodes().get(node).state().text() + ")")

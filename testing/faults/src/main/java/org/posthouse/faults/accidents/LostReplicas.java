@@ -1,6 +1,7 @@
 package org.posthouse.faults.accidents;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +101,9 @@ final class LostReplicas implements Accident {
         for (String node : lost) {
             scene.room().start(node);
         }
+        var _ = scene.cluster().await("the old replicas are set aside", LIMIT, now -> lost.stream()
+                .allMatch(node -> now.node(node).up()
+                        && Files.isDirectory(scene.room().folder(node).resolve("node/removed"))));
     }
 
     private static void fromBackup(Scene scene, Predicate<String> itsUsers) throws IOException {
