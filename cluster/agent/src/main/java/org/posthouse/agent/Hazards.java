@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.coordinator.Dependence;
 import org.posthouse.cluster.coordinator.Facts;
 
@@ -17,7 +17,7 @@ import org.posthouse.cluster.coordinator.Facts;
 /// @param unserved by front end, the online virtual servers to whose owner it has no route or no link
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Hazards(
-        List<Connections.Cut> cuts,
+        List<Connectivity.Cut> cuts,
         SortedMap<String, List<String>> dependents,
         SortedMap<String, List<String>> unserved) {
 
@@ -37,7 +37,7 @@ public record Hazards(
         SortedMap<String, List<String>> dependents = new TreeMap<>();
         image.nodes().keySet().forEach(node -> dependents.put(node, Dependence.on(image, facts, node)));
         dependents.values().removeIf(List::isEmpty);
-        return Optional.of(new Hazards(new Connections(image, facts).cuts(), dependents, unserved))
+        return Optional.of(new Hazards(new Connectivity(image, facts).cuts(), dependents, unserved))
                 .filter(found -> !found.equals(NONE));
     }
 

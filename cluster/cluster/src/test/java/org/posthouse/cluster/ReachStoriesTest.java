@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.coordinator.Dependence;
 import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
@@ -84,8 +84,8 @@ class ReachStoriesTest extends ModelStories {
             block(pair.getFirst(), pair.getLast(), service);
             String cut = cut(pair.getFirst(), pair.getLast(), service);
             assertThat(survival("vs1").reason()).endsWith(cut);
-            assertThat(new Connections(cluster.image, cluster.facts()).cuts())
-                    .extracting(Connections.Cut::text)
+            assertThat(new Connectivity(cluster.image, cluster.facts()).cuts())
+                    .extracting(Connectivity.Cut::text)
                     .containsExactly(cut);
         }
     }

@@ -41,7 +41,7 @@ public final class RatisHost implements ReplicationHost {
     private final ScheduledExecutorService timer;
     private final LeaderWatchdog watchdog;
     private final SilenceWatch silence;
-    private final PortWatch ports;
+    private final PeerPorts ports;
     private final Map<GroupName, HostedGroup> groups = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -57,7 +57,7 @@ public final class RatisHost implements ReplicationHost {
                 TIDY_MILLIS,
                 TIDY_MILLIS,
                 TimeUnit.MILLISECONDS);
-        ports = new PortWatch(settings.node(), rpc);
+        ports = new PeerPorts(settings.node(), rpc);
         var _ = timer.scheduleWithFixedDelay(
                 () -> ports.tick(groups.values()), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         watchdog = LeaderWatchdog.start(groups::values, settings);

@@ -14,10 +14,10 @@ import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.change.Command.DrainFrontEnd;
 import org.posthouse.cluster.change.Command.ResumeFrontEnd;
 import org.posthouse.cluster.change.Command.SetNodeDuty;
-import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusQuery;
-import org.posthouse.services.health.Availability;
+import org.posthouse.services.health.ServiceState;
 
 /// Restarts nodes and front ends while mail goes on: each is drained first, and put back as it was.
 ///
@@ -145,7 +145,7 @@ record Restarts(ClusterControl control, boolean takeTurns, Consumer<String> tell
                 return Optional.of(server.path("name").asText() + " would not survive the loss of its owner");
             }
         }
-        return Availability.of(status).cutWithout(name).map(Connections.Cut::text);
+        return ServiceState.of(status).cutWithout(name).map(Connectivity.Cut::text);
     }
 
     /// @param clientSeconds how long its clients may stay

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.operations.client.StatusText;
-import org.posthouse.services.health.Availability;
+import org.posthouse.services.health.ServiceState;
 import org.posthouse.services.health.Troubles;
 import org.posthouse.services.text.TextTable;
 
@@ -202,10 +202,10 @@ class StatusTextTest {
     @Test
     void onlyAFailedVirtualServerKeepsItsNodeFromBeingEvicted() throws IOException {
         String needed = "/hazards={\"dependents\": {\"n1\": [\"vs1\"]}}";
-        Availability failed = Availability.of(status(needed, "/virtualServers/0/state=\"failed\""));
+        ServiceState failed = ServiceState.of(status(needed, "/virtualServers/0/state=\"failed\""));
         assertThat(failed.failedWithout("n1")).containsExactly("vs1");
         assertThat(failed.failedWithout("n2")).isEmpty();
-        assertThat(Availability.of(status(needed)).failedWithout("n1")).isEmpty();
+        assertThat(ServiceState.of(status(needed)).failedWithout("n1")).isEmpty();
     }
 
     static Stream<List<String>> troubles() {

@@ -17,37 +17,37 @@ public final class Dependence {
     /// The groups, the cluster group first, in which the node has a replica and whose other voters are not shown to be
     /// a working majority. A virtual server that waits for the node as its owner is among them too.
     public static List<String> on(ClusterImage image, Facts facts, String node) {
-        Connections connections = new Connections(image, facts);
+        Connectivity connectivity = new Connectivity(image, facts);
         List<String> groups = new ArrayList<>();
-        if (depends(connections, ClusterImage.CLUSTER_GROUP, image.clusterGroup(), node)) {
+        if (depends(connectivity, ClusterImage.CLUSTER_GROUP, image.clusterGroup(), node)) {
             groups.add(ClusterImage.CLUSTER_GROUP);
         }
         for (VirtualServer server : image.virtualServers().values()) {
             boolean waits = server.permission().owner().equals(node)
                     && !image.nodes().get(node).up()
                     && server.state() != GroupState.OFFLINE;
-            if (waits || depends(connections, server.name(), server.replicas(), node)) {
+            if (waits || depends(connectivity, server.name(), server.replicas(), node)) {
                 groups.add(server.name());
             }
         }
         return groups;
     }
 
-    private static boolean depends(Connections connections, String group, ReplicaSet set, String node) {
+    private static boolean depends(Connectivity connectivity, String group, ReplicaSet set, String node) {
         boolean leaving = set.change().stream()
                 .flatMap(change -> change.removed().stream())
                 .anyMatch(replica -> replica.node().equals(node));
         return (set.on(node) || leaving)
-                && !(worksWithout(connections, group, set.voters(), node)
-                        && worksWithout(connections, group, Survival.inForce(connections.facts(), group, set), node));
+                && !(worksWithout(connectivity, group, set.voters(), node)
+                        && worksWithout(connectivity, group, Survival.inForce(connectivity.facts(), group, set), node));
     }
 
-    private static boolean worksWithout(Connections connections, String group, List<Replica> voters, String node) {
+    private static boolean worksWithout(Connectivity connectivity, String group, List<Replica> voters, String node) {
         long working = voters.stream()
                 .filter(voter -> !voter.node().equals(node)
-                        && Quorum.lives(connections.image(), connections.facts(), group, voter)
-                        && connections.facts().caughtUp(group, voter)
-                        && connections.getsEntries(group, voter.node()))
+                        && Quorum.lives(connectivity.image(), connectivity.facts(), group, voter)
+                        && connectivity.facts().caughtUp(group, voter)
+                        && connectivity.getsEntries(group, voter.node()))
                 .count();
         return working >= Quorum.needed(voters.size());
     }

@@ -37,13 +37,13 @@ public record SiteSurvival(
     ///
     /// @param frontEndsUp the names of those that run
     public static List<SiteSurvival> of(ClusterImage image, Facts facts, Collection<String> frontEndsUp) {
-        Connections connections = new Connections(image, facts);
-        List<Connections.Cut> cuts = connections.cuts();
+        Connectivity connectivity = new Connectivity(image, facts);
+        List<Connectivity.Cut> cuts = connectivity.cuts();
         return all(
                 image,
                 (group, replica) -> Quorum.lives(image, facts, group, replica)
                         && facts.caughtUp(group, replica)
-                        && connections.getsEntries(group, replica.node()),
+                        && connectivity.getsEntries(group, replica.node()),
                 cuts,
                 frontEndsUp);
     }
@@ -61,7 +61,7 @@ public record SiteSurvival(
     private static List<SiteSurvival> all(
             ClusterImage image,
             BiPredicate<String, Replica> ready,
-            List<Connections.Cut> cuts,
+            List<Connectivity.Cut> cuts,
             Collection<String> frontEndsUp) {
         SortedSet<String> sites = new TreeSet<>(image.frontEnds().sites().values());
         image.nodes().values().forEach(node -> sites.add(node.site()));
@@ -73,7 +73,7 @@ public record SiteSurvival(
 
     /// @param ready whether a replica of a group could vote now
     private record Loss(
-            ClusterImage image, BiPredicate<String, Replica> ready, List<Connections.Cut> cuts, String site) {
+            ClusterImage image, BiPredicate<String, Replica> ready, List<Connectivity.Cut> cuts, String site) {
 
         SiteSurvival judge(Collection<String> frontEndsUp) {
             List<Node> nodes = image.nodes().values().stream()

@@ -47,36 +47,36 @@ public record Survival(boolean survives, String reason) {
         if (!OwnerPlanner.canTakeOver(image, facts, server, node.name())) {
             return no("its heir " + node.name() + " cannot take it over as it is");
         }
-        Connections connections = new Connections(image, facts);
+        Connectivity connectivity = new Connectivity(image, facts);
         Optional<String> obstacle =
-                server.shared().isPresent() ? Optional.empty() : inStorageGroup(connections, server, node);
-        return obstacle.or(() -> inClusterGroup(connections, server, node.name()))
+                server.shared().isPresent() ? Optional.empty() : inStorageGroup(connectivity, server, node);
+        return obstacle.or(() -> inClusterGroup(connectivity, server, node.name()))
                 .map(Survival::no)
                 .orElse(new Survival(true, ""));
     }
 
-    private static Optional<String> inStorageGroup(Connections connections, VirtualServer server, Node heir) {
-        Facts facts = connections.facts();
+    private static Optional<String> inStorageGroup(Connectivity connectivity, VirtualServer server, Node heir) {
+        Facts facts = connectivity.facts();
         Replica replica = server.replicas().of(heir).orElseThrow();
         boolean caughtUp = facts.caughtUp(server.name(), replica);
-        if (!caughtUp || !connections.getsEntries(server.name(), heir.name())) {
+        if (!caughtUp || !connectivity.getsEntries(server.name(), heir.name())) {
             return Optional.of(connections
                     .blocked(server.name(), heir.name())
                     .map(cut -> "its heir gets no entries: " + cut)
                     .orElse("its heir " + heir.name()
                             + (caughtUp ? " acknowledges no entries" : " has not caught up")));
         }
-        return Witness.tooLateFor(connections.image(), facts, server.name(), replica)
+        return Witness.tooLateFor(connectivity.image(), facts, server.name(), replica)
                 .map(witness ->
                         "its heir " + heir.name() + " lacks what is gone from the log of the witness " + witness)
-                .or(() -> noMajority(connections, server, server.replicas().voters()))
-                .or(() -> noMajority(connections, server, inForce(facts, server.name(), server.replicas())));
+                .or(() -> noMajority(connectivity, server, server.replicas().voters()))
+                .or(() -> noMajority(connectivity, server, inForce(facts, server.name(), server.replicas())));
     }
 
     /// Why these voters would not elect the heir once the owner is lost; empty if they would.
-    private static Optional<String> noMajority(Connections connections, VirtualServer server, List<Replica> voters) {
-        ClusterImage image = connections.image();
-        Facts facts = connections.facts();
+    private static Optional<String> noMajority(Connectivity connectivity, VirtualServer server, List<Replica> voters) {
+        ClusterImage image = connectivity.image();
+        Facts facts = connectivity.facts();
         String owner = server.permission().owner();
         String heir = server.permission().heir().orElseThrow();
         List<String> obstacles = new ArrayList<>();
@@ -85,9 +85,9 @@ public record Survival(boolean survives, String reason) {
             if (voter.node().equals(owner) || !Quorum.lives(image, facts, server.name(), voter)) {
                 continue;
             }
-            Optional<String> apart = connections.apart(heir, voter.node());
-            if (!facts.caughtUp(server.name(), voter) || !connections.getsEntries(server.name(), voter.node())) {
-                connections.blocked(server.name(), voter.node()).ifPresent(obstacles::add);
+            Optional<String> apart = connectivity.apart(heir, voter.node());
+            if (!facts.caughtUp(server.name(), voter) || !connectivity.getsEntries(server.name(), voter.node())) {
+                connectivity.blocked(server.name(), voter.node()).ifPresent(obstacles::add);
             } else if (apart.isPresent()) {
                 obstacles.add(apart.get());
             } else {
@@ -105,17 +105,17 @@ public record Survival(boolean survives, String reason) {
 
     /// The heir must learn that it is the heir, and the voters that remain must be able to elect a coordinator that it
     /// reaches. Where too few remain anyway, only a takeover in shared mode depends on that.
-    private static Optional<String> inClusterGroup(Connections connections, VirtualServer server, String heir) {
+    private static Optional<String> inClusterGroup(Connectivity connectivity, VirtualServer server, String heir) {
         String group = ClusterImage.CLUSTER_GROUP;
-        if (connections.leader(group).isPresent() && !connections.getsEntries(group, heir)) {
+        if (connectivity.leader(group).isPresent() && !connectivity.getsEntries(group, heir)) {
             return Optional.of("its heir " + heir + " gets no changes of the configuration"
-                    + connections.blocked(group, heir).map(cut -> ": " + cut).orElse(" yet"));
+                    + connectivity.blocked(group, heir).map(cut -> ": " + cut).orElse(" yet"));
         }
         String owner = server.permission().owner();
-        List<Replica> voters = connections.image().clusterGroup().voters();
+        List<Replica> voters = connectivity.image().clusterGroup().voters();
         int needed = Quorum.needed(voters.size());
         List<String> survivors = voters.stream()
-                .filter(voter -> Quorum.lives(connections.image(), connections.facts(), group, voter))
+                .filter(voter -> Quorum.lives(connectivity.image(), connectivity.facts(), group, voter))
                 .map(Replica::node)
                 .filter(node -> !node.equals(owner))
                 .toList();
@@ -126,9 +126,9 @@ public record Survival(boolean survives, String reason) {
         List<String> obstacles = new ArrayList<>();
         for (String candidate : survivors) {
             List<String> cuts = survivors.stream()
-                    .flatMap(voter -> connections.apart(candidate, voter).stream())
+                    .flatMap(voter -> connectivity.apart(candidate, voter).stream())
                     .toList();
-            Optional<String> fromHeir = connections.apart(candidate, heir);
+            Optional<String> fromHeir = connectivity.apart(candidate, heir);
             if (survivors.size() - cuts.size() >= needed && fromHeir.isEmpty()) {
                 return Optional.empty();
             }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.posthouse.services.health.Availability;
+import org.posthouse.services.health.ServiceState;
 import org.posthouse.services.health.Troubles;
 
 /// Questions about a [ClusterControl#status].
@@ -27,7 +27,7 @@ public final class StatusQuery {
     /// Whether everything is up and connected, and every virtual server can lose its owner (unless there is one node).
     public static boolean well(JsonNode status) {
         boolean single = Troubles.singleNode(status) && !status.path("nodes").isEmpty();
-        return Availability.of(status).connected()
+        return ServiceState.of(status).connected()
                 && all(status, "nodes", node -> is(node, "state", "up"))
                 && all(status, "virtualServers", server -> is(server, "state", "online"))
                 && all(

@@ -18,7 +18,7 @@ import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.change.Command.EvictNode;
 import org.posthouse.cluster.change.Command.SetNodeDuty;
 import org.posthouse.cluster.change.Command.WriteOffNode;
-import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.coordinator.Survival;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
@@ -33,7 +33,7 @@ import org.posthouse.operations.Waiting;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.operations.client.StatusText;
-import org.posthouse.services.health.Availability;
+import org.posthouse.services.health.ServiceState;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.Installation;
@@ -97,7 +97,7 @@ public final class NodeOperations {
         @Override
         public Done run(Invocation call) throws IOException {
             var command = new SetNodeDuty(name, NodeDuty.DRAINING);
-            Availability.of(call.control().status())
+            ServiceState.of(call.control().status())
                     .cutWithout(name)
                     .ifPresent(cut -> call.tell("posthouse: do not stop " + name + " yet: " + cut.text()));
             return waiting.submit(call, command, DRAINED_MAX, name + " to drain", new GivenAway(name));
@@ -196,7 +196,7 @@ public final class NodeOperations {
             // It may have left when this was asked for before, and be listed here still.
             JsonNode status = control.status();
             if (!ClusterControl.nodeState(status, name).isEmpty()) {
-                requireDispensable(Availability.of(status));
+                requireDispensable(ServiceState.of(status));
                 call.say(call.submit(new EvictNode(name)));
                 if (!waiting.wanted()) {
                     return new Done("The same command again waits for that, and takes " + name + " off the list here");
@@ -218,13 +218,13 @@ public final class NodeOperations {
             }
         }
 
-        private void requireDispensable(Availability availability) throws IOException {
+        private void requireDispensable(ServiceState availability) throws IOException {
             List<String> failed = availability.failedWithout(name);
             if (!failed.isEmpty()) {
                 throw Failures.refused(name + " may hold the only copy of some mail of " + String.join(", ", failed)
                         + ", which is failed; 'posthouse status' says what to do first");
             }
-            Optional<Connections.Cut> cut = availability.cutWithout(name);
+            Optional<Connectivity.Cut> cut = availability.cutWithout(name);
             if (cut.isPresent()) {
                 throw Failures.refused("the nodes that remain must reach each other, but "
                         + cut.get().text() + "; let that connection through first");

@@ -15,33 +15,33 @@ final class DownNodes {
 
     private DownNodes() {}
 
-    static Trouble trouble(Availability availability, JsonNode node) {
+    static Trouble trouble(ServiceState availability, JsonNode node) {
         String name = node.path("name").asText();
         List<String> dependents = availability.hazards().dependentsOf(name);
         return new Trouble(
                 "node-down:" + name,
                 WARNING,
-                name + " is down" + (Availability.is(node, "lost") ? ", and written off" : ""),
+                name + " is down" + (ServiceState.is(node, "lost") ? ", and written off" : ""),
                 node.path("since").asLong(),
                 dependents.isEmpty() ? nextLoss(availability) : "It is needed by " + names(dependents) + ".",
                 LOOK + remedy(availability, name, dependents));
     }
 
-    private static String remedy(Availability availability, String name, List<String> dependents) {
+    private static String remedy(ServiceState availability, String name, List<String> dependents) {
         // Nodes of an earlier release name no dependents, so any outage speaks against giving a node up.
         boolean outage = !availability.majority()
                 || !availability
-                        .servers(server -> Availability.is(server, "failed") || Availability.is(server, "pending"))
+                        .servers(server -> ServiceState.is(server, "failed") || ServiceState.is(server, "pending"))
                         .isEmpty();
         if (outage || !dependents.isEmpty()) {
-            return " Bring it back with its disk. Do not remove or wipe it now: it may hold the only copy of some mail.";
+            return " Bring it back with its disk. Do not remove or wipe it: it may hold the only copy of some mail.";
         }
         return " Once it runs it catches up by itself. If it never will: 'posthouse node evict " + name + "'"
                 + (availability.status().path("nodes").size() == 3 ? ", after adding another node." : ".");
     }
 
-    private static String nextLoss(Availability availability) {
-        Set<String> atRisk = new TreeSet<>(availability.servers(server -> Availability.is(server, "online")
+    private static String nextLoss(ServiceState availability) {
+        Set<String> atRisk = new TreeSet<>(availability.servers(server -> ServiceState.is(server, "online")
                 && !server.path("survivesOwnerLoss").asBoolean()));
         availability.hazards().dependents().values().forEach(atRisk::addAll);
         if (availability.impaired()) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.posthouse.cluster.coordinator.Connections.Cut;
+import org.posthouse.cluster.coordinator.Connectivity.Cut;
 import org.posthouse.monitoring.Trouble;
 
 /// The [Troubles] of machines that run, but do not reach each other.
@@ -16,7 +16,7 @@ final class ReachTroubles {
     private ReachTroubles() {}
 
     /// One for each port that some nodes cannot reach.
-    static List<Trouble> ofNodes(Availability availability) {
+    static List<Trouble> ofNodes(ServiceState availability) {
         Map<String, List<Cut>> byPort = new LinkedHashMap<>();
         for (Cut cut : availability.hazards().cuts()) {
             byPort.computeIfAbsent(cut.to() + "/" + cut.service(), _ -> new ArrayList<>())
@@ -39,20 +39,20 @@ final class ReachTroubles {
     }
 
     /// Front ends that run and cannot serve, and that none is left which can.
-    static List<Trouble> ofFrontEnds(Availability availability) {
+    static List<Trouble> ofFrontEnds(ServiceState availability) {
         List<Trouble> all = new ArrayList<>();
         List<String> drained = new ArrayList<>();
         for (JsonNode frontEnd : availability.status().path("frontEnds")) {
             String name = frontEnd.path("name").asText();
             List<String> unserved = availability.hazards().unservedBy(name);
-            if (Availability.unheard(frontEnd)) {
+            if (ServiceState.unheard(frontEnd)) {
                 all.add(cutOff(name, "runs, but has no link to the nodes", "the nodes"));
-            } else if (Availability.is(frontEnd, "up") && !unserved.isEmpty()) {
+            } else if (ServiceState.is(frontEnd, "up") && !unserved.isEmpty()) {
                 all.add(cutOff(
                         name,
                         "runs, but has no link or no route to " + String.join(", ", unserved),
                         owners(availability.status(), unserved)));
-            } else if (Availability.is(frontEnd, "up")
+            } else if (ServiceState.is(frontEnd, "up")
                     && frontEnd.path("drained").asBoolean()) {
                 drained.add(name);
             }

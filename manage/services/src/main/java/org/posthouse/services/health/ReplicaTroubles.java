@@ -35,7 +35,7 @@ public final class ReplicaTroubles {
                             replica.at("/divergence/setAside").asText()));
                 }
                 if (replica.path("role").asText().equals("failed") && !beingFilled(server, node)) {
-                    all.add(failed(name, node, Availability.is(server, "failed")));
+                    all.add(failed(name, node, ServiceState.is(server, "failed")));
                 }
             }
         }

@@ -29,13 +29,13 @@ public final class Troubles {
     private static final int CRITICAL_DAYS = 7;
 
     private final JsonNode status;
-    private final Availability availability;
+    private final ServiceState availability;
     private final long now;
     private final List<Trouble> all = new ArrayList<>();
 
     private Troubles(JsonNode status, long now) {
         this.status = status;
-        this.availability = Availability.of(status);
+        this.availability = ServiceState.of(status);
         this.now = now;
     }
 
@@ -359,8 +359,8 @@ public final class Troubles {
                 others
                         ? "Its clients were cut; they reach the others, where they know or are led to them."
                         : "No front end serves: users cannot connect, and mail for them waits with its senders.",
-                "Start it: 'posthouse front-end run' on its machine. If it runs, it cannot reach the nodes. Its log says"
-                        + " why."
+                "Start it: 'posthouse front-end run' on its machine. If it runs, it cannot reach the nodes. Its log"
+                        + " says why."
                         + (since > 0 ? "" : " If it is gone for good: 'posthouse front-end evict " + name + "'.")));
     }
 

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.posthouse.agent.Hazards;
-import org.posthouse.cluster.coordinator.Connections;
+import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.node.ReachWatch;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.services.text.Reports;
 
 /// Whether users are served, by a status in JSON. No trouble may reassure unless they are.
-public record Availability(JsonNode status, Hazards hazards) {
+public record ServiceState(JsonNode status, Hazards hazards) {
 
-    public static Availability of(JsonNode status) {
-        return new Availability(
+    public static ServiceState of(JsonNode status) {
+        return new ServiceState(
                 status,
                 status.hasNonNull(Hazards.FIELD)
                         ? Reports.JSON.convertValue(status.get(Hazards.FIELD), Hazards.class)
@@ -76,11 +76,11 @@ public record Availability(JsonNode status, Hazards hazards) {
     public boolean connected() {
         return hazards.cuts().isEmpty()
                 && hazards.unserved().isEmpty()
-                && status.path("frontEnds").valueStream().noneMatch(Availability::unheard);
+                && status.path("frontEnds").valueStream().noneMatch(ServiceState::unheard);
     }
 
     /// A failing connection between two nodes that have to carry on when this one stops.
-    public Optional<Connections.Cut> cutWithout(String node) {
+    public Optional<Connectivity.Cut> cutWithout(String node) {
         List<String> others = status.path("nodes")
                 .valueStream()
                 .filter(other -> !other.path("farCopy").asBoolean())

@@ -15,7 +15,7 @@ import org.posthouse.cluster.node.ReachWatch;
 ///
 /// Nodes tell it from [ClusterImage#ACCIDENTS_LEVEL] on. Below that level a node that is heard counts as reached, or a
 /// rolling upgrade could never proceed.
-public record Connections(ClusterImage image, Facts facts) {
+public record Connectivity(ClusterImage image, Facts facts) {
 
     /// A node that runs cannot connect to another that runs.
     ///

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /// Finds out whether the other members of this host's groups answer on their replication ports. Followers send each
 /// other nothing until an election, so each address is greeted once a second, on the connection that votes use.
-final class PortWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(PortWatch.class);
+final class PeerPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPorts.class);
     private static final Duration GREET_EVERY = Duration.ofSeconds(1);
     private static final Duration ANSWER_LASTS = Duration.ofMillis(1_500);
 
@@ -51,7 +51,7 @@ final class PortWatch {
         }
     }
 
-    PortWatch(String node, SharedRpc rpc) {
+    PeerPorts(String node, SharedRpc rpc) {
         this.self = new MemberId(node, 0);
         this.rpc = rpc;
     }
