@@ -60,7 +60,7 @@ public record Survival(boolean survives, String reason) {
         Replica replica = server.replicas().of(heir).orElseThrow();
         boolean caughtUp = facts.caughtUp(server.name(), replica);
         if (!caughtUp || !connectivity.getsEntries(server.name(), heir.name())) {
-            return Optional.of(connections
+            return Optional.of(connectivity
                     .blocked(server.name(), heir.name())
                     .map(cut -> "its heir gets no entries: " + cut)
                     .orElse("its heir " + heir.name()
