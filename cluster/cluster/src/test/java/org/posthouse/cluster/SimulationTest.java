@@ -112,6 +112,12 @@ class SimulationTest {
     private static void run(long seed, int nodes, int virtualServers, String sites, EnumSet<Bug> bugs) {
         ModelCluster cluster = new ModelCluster(seed, nodes, virtualServers);
         cluster.mistakes.make(bugs);
+        if (bugs.contains(Bug.VOTE_BEFORE_FILLED)) {
+            // This mistake shows only while a replica is filled, and a hand-back spares most of those.
+            for (String name : cluster.image.virtualServers().keySet()) {
+                cluster.submit(new Command.SetGroupProperty(name, "failback", "never"));
+            }
+        }
         for (int k = 0; k < sites.length(); k++) {
             cluster.submit(SetSite.of(sites.substring(k, k + 1), "n" + (k + 1)));
         }
