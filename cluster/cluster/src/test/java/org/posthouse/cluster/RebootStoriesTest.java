@@ -167,7 +167,7 @@ class RebootStoriesTest extends ModelStories {
             List<String> survived = sitesSurvived();
             for (Way way : Way.values()) {
                 List<String> order = new ArrayList<>(cluster.image.nodes().keySet());
-                Collections.shuffle(order, new Random(seed + way.ordinal()));
+                Collections.shuffle(order, new Random(seed + way.name().hashCode()));
                 for (String node : order) {
                     if (way == Way.KILLED || !cluster.image.nodes().get(node).witness()) {
                         takeAway(node, way);

@@ -81,7 +81,7 @@ record AddressChange(Machine machine, Map<String, String> hosts, Consumer<String
         SortedMap<String, String> known = machine.mentioned();
         frontEnd.ifPresent(file -> known.putAll(file.nodes()));
         frontEnd.ifPresent(file -> known.put(file.name(), file.address()));
-        if (hosts.keySet().stream().noneMatch(known::containsKey)) {
+        if (hosts.keySet().stream().noneMatch(name -> known.containsKey(name))) {
             throw new IOException("this machine knows none of " + hosts.keySet() + "; it knows " + known.keySet());
         }
         for (var each : hosts.entrySet()) {

@@ -104,7 +104,7 @@ final class HandBackPlanner {
         return server.replicas().votingNodes().stream()
                 .filter(name -> !name.equals(server.permission().owner()))
                 .filter(name -> isHolder(draft, server, name) && Room.on(draft.image(), name, server))
-                .map(draft.image().nodes()::get)
+                .map(name -> draft.image().nodes().get(name))
                 .anyMatch(node -> Absences.isAway(node)
                         ? !urgent && Absences.isExpected(draft, server, node)
                         : node.up() && !draft.facts.justHeard(node.name()));
