@@ -139,6 +139,8 @@
 ///   milliseconds after a change, or after the group was formed), and that vote is needed, nobody is elected until the
 ///   leader returns. So such a member never rests ([Senders#mayRest]), and a change is not done before it has heard.
 /// - The address of a known peer id is never changed; [PeerLocations] has channels ask where the node is now.
+/// - Known and not closed: a voter that was away during a change of members gives no vote to the new member, which it
+///   does not know. If the leader is lost before that voter has heard it, nobody is elected until the leader returns.
 ///
 /// Ratis logs much: run `org.apache.ratis` at level WARN, and `org.apache.ratis.grpc` at ERROR.
 package org.posthouse.replication;

@@ -188,7 +188,7 @@ class ReleasedTest {
 
     /// Samples of `write --all`, with their feature levels.
     @ParameterizedTest
-    @CsvSource({"48b1261b, 22"})
+    @CsvSource({"48b1261b, 22", "d0f1b3e9, 23"})
     void aFullSampleOpensInPlaceAndContinuesItsBackup(String commit, int level) throws Exception {
         ClusterFolder folder = unpack(commit);
         FormatHold.write(folder.process("n1"), level);
