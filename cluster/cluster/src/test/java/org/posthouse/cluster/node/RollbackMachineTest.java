@@ -23,6 +23,7 @@ class RollbackMachineTest {
     private final class Machine {
         final String name;
         Saved disk = Saved.EMPTY;
+        boolean emptyFolder = true;
         RollbackMachine process;
         long applied;
 
@@ -33,7 +34,8 @@ class RollbackMachineTest {
         void start() {
             SortedSet<String> peers = groups("n1", "n2", "n3");
             peers.remove(name);
-            process = new RollbackMachine(disk, disk.equals(Saved.EMPTY), ++processes, peers, now);
+            process = new RollbackMachine(disk, emptyFolder, ++processes, peers, now);
+            emptyFolder = false;
             save();
         }
 
@@ -108,6 +110,7 @@ class RollbackMachineTest {
             n2.start();
         }
         n3.disk = Saved.EMPTY;
+        n3.emptyFolder = true;
         n3.start();
         run(n1, n2, n3);
         for (Machine each : List.of(n1, n2, n3)) {
@@ -146,7 +149,7 @@ class RollbackMachineTest {
 
     @Test
     void aRollbackToBeforeTheFirstHistoryIsFound() {
-        n2.disk = new Saved(RunHistory.EMPTY, Saved.EMPTY.peers()); // as an earlier release left it
+        n2.disk = Saved.EMPTY; // as an earlier release left it
         Saved snapshot = n2.disk;
         n2.start();
         run(n1, n2);

@@ -88,6 +88,7 @@ class SuccessionTest {
         Deaf(Node node) throws IOException {
             rpc = node.host.rpc();
             server = rpc.serverOf(RaftRpcRequestProto.newBuilder()
+                    .setRequestorId(RaftIds.peer(first.id()).toByteString())
                     .setReplyId(RaftIds.peer(node.id()).toByteString())
                     .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
                     .build());
