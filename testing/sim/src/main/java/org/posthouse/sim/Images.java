@@ -116,8 +116,11 @@ final class Images {
                 && accused.runs()
                 && accused.agent().cluster() != null
                 && accused.disk().incarnation >= image.nodes().get(down.node()).incarnation();
-        long well =
-                counts ? Math.max(accused.wellSince(), world.network.wellSince(accused.name, by.name)) : Long.MAX_VALUE;
+        long well = counts
+                ? Math.max(
+                        Math.max(accused.wellSince(), accused.disk().begunAt),
+                        world.network.wellSince(accused.name, by.name))
+                : Long.MAX_VALUE;
         boolean excused = Math.max(well, by.resumedAt()) > world.time.now() - SILENCE_EXCUSED_MILLIS;
         Violation.unless(
                 excused,

@@ -14,6 +14,9 @@ final class NodeDisk {
 
     /// 0 before the node took part in any cluster, or after its folder was lost.
     int incarnation;
+    /// When it got its first incarnation, by the simulation's time. A node with an empty folder sends no heartbeats.
+    long begunAt;
+
     /// Whether the folder was made together with the cluster, so that the node may form it.
     final boolean forming;
     /// Highest incarnation under which each storage group was held; stays when a replica is found damaged.
@@ -40,7 +43,8 @@ final class NodeDisk {
     }
 
     /// The node begins under an incarnation: nothing is held.
-    void begin(int as) {
+    void begin(int as, long now) {
+        begunAt = incarnation == 0 ? now : begunAt;
         incarnation = as;
         held.clear();
         rolledBack = false;

@@ -61,7 +61,7 @@ final class SimMembership implements SimStateMachine {
             case MembershipMachine.Form _ -> step(create(1, Config.of(world.firstMembers)));
             case MembershipMachine.Join(int incarnation) -> step(create(incarnation, Config.NONE));
             case MembershipMachine.Remember(int incarnation) ->
-                step(write(() -> node.disk().begin(incarnation)));
+                step(write(() -> node.disk().begin(incarnation, world.time.now())));
             case MembershipMachine.CheckDisk _ -> node.forced(() -> step(write(() -> {})));
             case MembershipMachine.Sleep sleep -> node.after(sleep.millis(), () -> step(new MembershipMachine.Done()));
             case MembershipMachine.Submit(Command.Request request) ->

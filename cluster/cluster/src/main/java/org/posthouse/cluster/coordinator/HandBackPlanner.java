@@ -173,7 +173,10 @@ final class HandBackPlanner {
     private static boolean isReady(Draft draft, Displaced displaced, boolean urgent) {
         VirtualServer server = draft.virtualServer(displaced.virtualServer());
         Node node = draft.image().nodes().get(displaced.node());
-        long up = draft.now - node.since();
+        // A process that restarts within a second is never recorded as down.
+        Facts.Heard heard = draft.facts.nodes().get(node.name());
+        long up = Math.min(
+                draft.now - node.since(), heard == null ? 0 : heard.heartbeat().processAgeMillis());
         long away = draft.now - server.opened().orElseThrow().at();
         boolean current = server.shared().isPresent()
                 || replica(draft, server, node)
