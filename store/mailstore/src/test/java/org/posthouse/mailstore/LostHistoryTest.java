@@ -6,8 +6,9 @@ import static org.posthouse.mailstore.StoreFixture.USER;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.mail.Flags;
@@ -108,12 +109,14 @@ class LostHistoryTest {
         try (StoreFixture at = new StoreFixture(dir)) {
             long other = at.create("other");
             long kept = at.store.status(other).uidValidity();
-            List<Mailbox> forked = List.of(at.inbox());
-            LostHistory.renewUidValidity(at.store, forked, Duration.ofMinutes(5));
+            Mailbox forked = at.inbox();
+            var renew = new Action.Restore(
+                    new RestoreStep.SkipAhead(300, new TreeMap<>(Map.of(forked.id(), forked.uidValidity()))));
+            at.run(renew);
             MailboxStatus renewed = at.store.status(at.inbox().id());
-            assertThat(at.inbox().uidValidity()).isGreaterThan(forked.getFirst().uidValidity());
+            assertThat(at.inbox().uidValidity()).isGreaterThan(forked.uidValidity());
             assertThat(at.store.status(other).uidValidity()).isEqualTo(kept);
-            LostHistory.renewUidValidity(at.store, forked, Duration.ofMinutes(5));
+            at.run(renew);
             assertThat(at.store.status(at.inbox().id())).isEqualTo(renewed);
         }
     }
