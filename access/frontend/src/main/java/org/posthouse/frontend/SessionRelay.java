@@ -568,8 +568,9 @@ final class SessionRelay {
                 sending.unlock();
             }
             leaveIfDeposed();
-            if (clientGone) {
-                stream.reset("the client is gone");
+            // Whoever ended the session a moment ago has reset only the stream before this one.
+            if (clientGone || ending.get() != null) {
+                stream.reset("the session has ended");
             }
             Thread.ofVirtual().name(protocol.name() + " again to " + to.node()).start(() -> passOn(stream));
             return true;
