@@ -33,11 +33,11 @@
     <module>store/calendars</module>
     <module>store/sharing</module>
     <module>store/compliance</module>
-    <module>cluster/resources</module>
+    <module>node/resources</module>
     <module>flow/quarantine</module>
     <module>manage/monitoring</module>
     <module>store/backup</module>
-    <module>store/migration</module>
+    <module>manage/migration</module>
     <module>manage/admin</module>
     <module>manage/console</module>
     <module>access/imap</module>
@@ -51,12 +51,12 @@
     <module>access/jmap</module>
     <module>flow/transport</module>
     <module>access/frontend</module>
-    <module>cluster/agent</module>
+    <module>node/agent</module>
     <module>access/webmail</module>
     <module>manage/services</module>
     <module>manage/operations</module>
-    <module>app</module>
-    <module>manage/cli</module>
+    <module>app/app</module>
+    <module>app/cli</module>
     <module>testing/bench</module>
     <module>testing/faults</module>
   </modules>

@@ -26,7 +26,7 @@ final class Libraries {
         Path checkout = Path.of(arguments[0]);
         Path bundle = Path.of(arguments[1]);
         Path lib = Files.createDirectories(bundle.resolve("lib"));
-        Files.writeString(lib.resolve("classpath"), copy(checkout, "manage/cli", bundle));
+        Files.writeString(lib.resolve("classpath"), copy(checkout, "app/cli", bundle));
         Files.writeString(lib.resolve("tools-classpath"), copy(checkout, "testing/faults", bundle));
     }
 

@@ -105,12 +105,12 @@ class PackagingTest {
 
     @Test
     void everyLibraryLiesInTheCheckoutAndHasItsLicenceListed() throws IOException {
-        assumeTrue(Files.exists(ROOT.resolve("manage/cli/target/libraries")), "app is not packaged");
+        assumeTrue(Files.exists(ROOT.resolve("app/cli/target/libraries")), "app is not packaged");
         List<String> listed = firstWords("packaging/licenses/libraries.txt");
         String pom = Files.readString(ROOT.resolve("pom.xml"));
         for (String entry :
-                Files.readString(ROOT.resolve("manage/cli/target/classpath")).split(":")) {
-            assertThat(entry).startsWith("manage/cli/target/");
+                Files.readString(ROOT.resolve("app/cli/target/classpath")).split(":")) {
+            assertThat(entry).startsWith("app/cli/target/");
             String jar = Path.of(entry).getFileName().toString();
             if (!pom.matches("(?s).*[>/]" + Pattern.quote(jar.split("-")[0]) + "</module>.*")) {
                 assertThat(listed)
@@ -123,7 +123,7 @@ class PackagingTest {
     @Test
     void theRuntimeHasEveryModuleThatIsImported() throws Exception {
         Set<String> imported = new HashSet<>();
-        IMPORT.matcher(sh("grep -rh '^import ' \"$0\"/app/src/main/java \"$0\"/*/*/src/main/java"))
+        IMPORT.matcher(sh("grep -rh '^import ' \"$0\"/app/app/src/main/java \"$0\"/*/*/src/main/java"))
                 .results()
                 .forEach(found -> imported.add(found.group(1)));
         List<String> needed = ModuleFinder.ofSystem().findAll().stream()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class WallClockTest {
     private static final Path ROOT = Path.of(System.getProperty("posthouse.root"));
     private static final List<String> GUARDED =
-            List.of("access", "app", "flow", "people", "store", "manage/admin", "manage/services");
+            List.of("access", "app/app", "flow", "people", "store", "manage/admin", "manage/migration", "manage/services");
     private static final Pattern WALL_CLOCK = Pattern.compile("currentTimeMillis|new Date\\(\\)"
             + "|\\b(InstantSource|Clock)\\.system"
             + "|\\b(Instant|Year|YearMonth|\\w*Date|\\w*Time)(::now|\\.now\\((\\)|Zone))");

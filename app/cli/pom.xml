@@ -26,7 +26,7 @@
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/libraries</outputFile>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <prefix>manage/cli/target/lib</prefix>
+              <prefix>app/cli/target/lib</prefix>
               <silent>true</silent>
             </configuration>
           </execution>
@@ -58,7 +58,7 @@
                 <unsign library="bctls"/>
                 <unsign library="bcutil"/>
                 <loadfile property="libraries" srcFile="${project.build.directory}/libraries"/>
-                <echo file="${project.build.directory}/classpath" message="manage/cli/target/${project.build.finalName}.jar:${libraries}"/>
+                <echo file="${project.build.directory}/classpath" message="app/cli/target/${project.build.finalName}.jar:${libraries}"/>
               </target>
             </configuration>
           </execution>

@@ -66,7 +66,7 @@ import picocli.CommandLine;
 @Timeout(600)
 class ReleasedTest {
     static final Path RELEASED =
-            Path.of(System.getProperty("posthouse.root"), "manage/cli/src/test/resources/released");
+            Path.of(System.getProperty("posthouse.root"), "app/cli/src/test/resources/released");
     private static final String FIRST = "05828d2";
     private static final String SECOND = "7082c4de";
     private static final CommandLine POSTHOUSE = Main.commandLine();

@@ -67,7 +67,7 @@ final class SampleProcesses {
         options.add("-Dposthouse.log=" + log.resolve(name + ".log"));
         Path root = Path.of(System.getProperty("posthouse.root", "."));
         // A package has it elsewhere than a checkout.
-        Path cache = root.resolve(System.getProperty("posthouse.aot", "manage/cli/target/posthouse.aot"));
+        Path cache = root.resolve(System.getProperty("posthouse.aot", "app/cli/target/posthouse.aot"));
         if (Files.exists(cache)) {
             options.add("-XX:AOTCache=" + cache);
         }
