@@ -21,7 +21,9 @@
     <module>base/dns</module>
     <module>base/jobs</module>
     <module>testing/sim</module>
+    <module>cluster/calls</module>
     <module>store/mailstore</module>
+    <module>store/feature</module>
     <module>people/directory</module>
     <module>store/fulltext</module>
     <module>flow/mailauth</module>
@@ -146,6 +148,8 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>dns</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>mailauth</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>certificates</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>scan</artifactId><version>${project.version}</version></dependency>

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Audit;
+import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.NodeSettings;
 import org.posthouse.agent.OwnershipAuthority;
@@ -39,6 +40,8 @@ import org.posthouse.directory.DirectoryService;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
+import org.posthouse.feature.Features;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.imap.ImapServer;
 import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.Link;
@@ -51,7 +54,6 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.migration.RemoteLogins;
 import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
-import org.posthouse.resources.ServiceContext;
 import org.posthouse.resources.SystemAttendant;
 import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.services.AccessFile;
@@ -147,6 +149,9 @@ public final class NodeProcess {
     private final AgentCluster cluster = new AgentCluster(agent);
     private final Quarantines quarantines = new Quarantines(cluster);
     private final NodeUsers users = new NodeUsers(cluster);
+    private final LinkServices services = new LinkServices();
+    private final AgentNode node;
+    private final Features features;
     private final ClusterStores stores;
     private final ClockKeeper clock;
     private NodeCertificates certificates; // once it has started
@@ -163,6 +168,8 @@ public final class NodeProcess {
         this.setup = setup;
         this.trace = new TraceService(setup.folder());
         this.outside = outside;
+        this.node = new AgentNode(setup.name(), setup.folder(), agent, services);
+        this.features = new Features(node);
         this.clock = new ClockKeeper(TrustedClock.system(), setup.folder());
         this.stores = new ClusterStores(new NodeServers(setup.name(), cluster));
     }
@@ -257,11 +264,12 @@ public final class NodeProcess {
         NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress.dialer(), scanners);
         List<SessionType> protocols = protocols(mail, pop3, feeds);
         WebType web = web(mail);
-        LinkServices services = services(directory, mail, protocols, transport);
+        services(directory, mail, protocols, transport);
         services.register(DkimKeys.KIND, LinkServices::nodesAndOperators, keys);
         incoming.register(services);
         services.register(HostPermits.KIND, LinkServices::nodes, egress.permits());
         services.register(Secrets.KIND, LinkServices::nodesAndOperators, secrets);
+        features.offerCalls(services);
         NodeAgent started = NodeAgent.start(settings(identity, services), types(mail, protocols, web, transport));
         agent.complete(started);
         Audit audit = AuditService.start(own, started, services);
@@ -280,6 +288,7 @@ public final class NodeProcess {
                 () -> image().directory(), directory.redirects(), ways(mail), way, alerting, signing::of);
         monitor(services, mail, protocols, feeds, new AlertChannels(started, secrets, direct));
         serveHttp(services, identity, web, node -> new NodeAccess(node, started, audit, directory, secrets, access));
+        features.start();
         keys.learnFrom(() -> started.links().standing());
         Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
         return started;
@@ -359,6 +368,7 @@ public final class NodeProcess {
                 new GenericService(own.resolve("log"), own.resolve("run")),
                 new IpAddress()));
         types.addAll(1, protocols);
+        types.addAll(features.resourceTypes());
         return types;
     }
 
@@ -453,9 +463,8 @@ public final class NodeProcess {
         };
     }
 
-    private LinkServices services(
+    private void services(
             Directory directory, MailServices mail, List<SessionType> protocols, TransportType transport) {
-        LinkServices services = new LinkServices();
         DirectoryService lookUp = new DirectoryService(directory, mail.guard());
         services.register(DirectoryService.LOCATE, LinkServices::nodesAndFrontEnds, lookUp);
         services.register(DirectoryService.VERIFY, LinkServices::nodesAndFrontEnds, lookUp);
@@ -491,7 +500,6 @@ public final class NodeProcess {
                 LinkServices::nodesAndFullOperators,
                 new ScanFileService(name -> mail.store(name, false)));
         services.register(UidlService.KIND, LinkServices::nodesAndFullOperators, new UidlService(mail::mailboxes));
-        return services;
     }
 
     /// Nodes of an earlier release would take a renewed certificate for another one, and refuse the one before.

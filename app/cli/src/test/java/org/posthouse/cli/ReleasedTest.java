@@ -65,8 +65,7 @@ import picocli.CommandLine;
 /// start, as those of 79f4dc9 are already. The nodes' ports are part of what is stored.
 @Timeout(600)
 class ReleasedTest {
-    static final Path RELEASED =
-            Path.of(System.getProperty("posthouse.root"), "app/cli/src/test/resources/released");
+    static final Path RELEASED = Path.of(System.getProperty("posthouse.root"), "app/cli/src/test/resources/released");
     private static final String FIRST = "05828d2";
     private static final String SECOND = "7082c4de";
     private static final CommandLine POSTHOUSE = Main.commandLine();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /// Keeps the code that handles mail from reading the wall clock (docs/design/clock.md).
 class WallClockTest {
     private static final Path ROOT = Path.of(System.getProperty("posthouse.root"));
-    private static final List<String> GUARDED =
-            List.of("access", "app/app", "flow", "people", "store", "manage/admin", "manage/migration", "manage/services");
+    private static final List<String> GUARDED = List.of(
+            "access", "app/app", "flow", "people", "store", "manage/admin", "manage/migration", "manage/services");
     private static final Pattern WALL_CLOCK = Pattern.compile("currentTimeMillis|new Date\\(\\)"
             + "|\\b(InstantSource|Clock)\\.system"
             + "|\\b(Instant|Year|YearMonth|\\w*Date|\\w*Time)(::now|\\.now\\((\\)|Zone))");

@@ -1,6 +1,7 @@
 package org.posthouse.link;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -70,6 +71,11 @@ public final class LinkServices {
     /// For [#register]: everyone with a certificate of the cluster.
     public static boolean everyone(String peer) {
         return PeerIdentity.isPeerName(peer);
+    }
+
+    /// Returns the service of a kind, for a call that this process makes to itself.
+    public Optional<LinkService> service(String kind) {
+        return Optional.ofNullable(byKind.get(kind)).map(Entry::service);
     }
 
     Found find(String kind, String peer) {

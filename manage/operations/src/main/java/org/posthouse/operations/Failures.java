@@ -8,7 +8,9 @@ import java.util.function.UnaryOperator;
 import org.posthouse.admin.DeniedException;
 import org.posthouse.admin.Problem;
 import org.posthouse.admin.ProblemType;
+import org.posthouse.calls.OwnerUnavailableException;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.operations.client.ClusterControl;
 
 /// How operations fail. An [IOException] is HTTP 409 and an [IllegalArgumentException] 400, both with exit status 1.
@@ -93,10 +95,23 @@ public final class Failures {
         };
     }
 
+    private static ProblemType type(CallRefusedException.Reason reason) {
+        return switch (reason) {
+            case INVALID -> ProblemType.INVALID_ARGUMENT;
+            case NOT_FOUND -> ProblemType.NOT_FOUND;
+            case CONFLICT, NEEDS_UPGRADE -> ProblemType.REFUSED;
+            case FORBIDDEN -> ProblemType.FORBIDDEN;
+            case OVER_LIMIT -> ProblemType.LIMIT_EXCEEDED;
+            case NOT_OWNER -> ProblemType.UNAVAILABLE;
+        };
+    }
+
     private static ProblemType type(Throwable failure) {
         return switch (failure) {
             case null -> ProblemType.FAILED;
             case TypedException typed -> typed.type;
+            case CallRefusedException refusal -> type(refusal.reason());
+            case OwnerUnavailableException _ -> ProblemType.UNAVAILABLE;
             case UnknownNameException _ -> ProblemType.NOT_FOUND;
             case IllegalArgumentException _ -> ProblemType.INVALID_ARGUMENT;
             case UsageException _ when failure.getCause() == null -> ProblemType.INVALID_ARGUMENT;

@@ -9,7 +9,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
-import org.posthouse.resources.ServiceContext;
+import org.posthouse.feature.ServiceContext;
 
 /// The virtual servers that this node has heard of.
 final class HostedServers {

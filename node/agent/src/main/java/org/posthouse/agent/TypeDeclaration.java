@@ -10,7 +10,7 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.resources.ServiceContext;
+import org.posthouse.feature.ServiceContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

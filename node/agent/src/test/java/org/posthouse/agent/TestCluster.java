@@ -31,6 +31,7 @@ import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
@@ -44,7 +45,6 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.replication.RaftLimits;
-import org.posthouse.resources.ServiceContext;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 

@@ -7,6 +7,7 @@ import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.wire.HeldAddress;
 import org.posthouse.wire.Tool;
 

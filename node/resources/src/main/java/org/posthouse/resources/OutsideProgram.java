@@ -16,6 +16,7 @@ import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.node.LeaseBook;
 import org.posthouse.cluster.node.NodeLease;
+import org.posthouse.feature.ServiceContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

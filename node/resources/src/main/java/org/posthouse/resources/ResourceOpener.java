@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.MailStore;
 
 /// Opens the resources of one virtual server on this node.

@@ -8,6 +8,7 @@ import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.Housekeeping.Schedule;
 
 /// The type `system-attendant`: the housekeeping of a virtual server. While it is online the owner lets expunge

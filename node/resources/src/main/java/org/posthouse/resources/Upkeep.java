@@ -2,6 +2,7 @@ package org.posthouse.resources;
 
 import java.util.Optional;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.Housekeeping;
 import org.posthouse.mailstore.Retention;
 import org.posthouse.mailstore.segments.ScrubStatus;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ResourceType;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.testkit.Wait;
 
 /// Outside programs: real processes, started, watched, ended, and not left behind.

@@ -27,6 +27,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.testkit.Wait;
 
 /// Resources that come online, fail, hang and are restarted, on a clock that the test moves.

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.ResourceType;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.Housekeeping.Schedule;
 
 /// Housekeeping as a resource.

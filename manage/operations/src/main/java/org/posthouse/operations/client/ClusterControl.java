@@ -26,10 +26,12 @@ import org.posthouse.agent.ClusterClient;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.agent.validation.FactsGatherer;
 import org.posthouse.agent.validation.NodeTest;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
@@ -352,6 +354,11 @@ public final class ClusterControl implements AutoCloseable {
         }
     }
 
+    /// Returns the client for typed calls.
+    public Calls calls() {
+        return new Calls(new OperatorRoutes(this), Background.system());
+    }
+
     /// The links that stand now.
     public List<Link> standing() {
         return links.standing();
@@ -427,7 +434,7 @@ public final class ClusterControl implements AutoCloseable {
         }
     }
 
-    private Link audited(Link node) {
+    Link audited(Link node) {
         audit.ifPresent(command -> command.calls(folder, node));
         return node;
     }
@@ -487,7 +494,7 @@ public final class ClusterControl implements AutoCloseable {
     }
 
     /// The link to a node, the first that stands.
-    private Link anyNode() throws IOException {
+    Link anyNode() throws IOException {
         return anyNode(LINK_WITHIN, BUSY_WITHIN);
     }
 

@@ -8,9 +8,9 @@ import org.posthouse.cluster.ClientProtocol;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.SieveOffer;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.LinkServices;
 import org.posthouse.managesieve.ManageSieveServer;
-import org.posthouse.resources.ServiceContext;
 
 /// The resource type `managesieve`. Scripts run at delivery whether or not a virtual server has it.
 public final class ManageSieveType extends SessionType {

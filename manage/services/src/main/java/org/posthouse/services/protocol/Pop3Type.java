@@ -10,10 +10,10 @@ import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.Pop3Offer;
 import org.posthouse.cluster.Setting;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.LinkServices;
 import org.posthouse.pop3.Pop3Policy;
 import org.posthouse.pop3.Pop3Server;
-import org.posthouse.resources.ServiceContext;
 
 /// The resource type `pop3`.
 public final class Pop3Type extends SessionType {

@@ -10,7 +10,7 @@ import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.flow.EngineHealth;
-import org.posthouse.resources.ServiceContext;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.services.Secrets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

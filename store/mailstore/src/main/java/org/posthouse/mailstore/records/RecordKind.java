@@ -55,6 +55,16 @@ public final class RecordKind<T> {
         return new RecordKind<>(table, prefix, codec, chars);
     }
 
+    /// Whether a key of one kind could be read as a key of the other.
+    public boolean overlaps(RecordKind<?> other) {
+        return table.equals(other.table) && (prefix.startsWith(other.prefix) || other.prefix.startsWith(prefix));
+    }
+
+    @Override
+    public String toString() {
+        return table + "/" + prefix;
+    }
+
     public Records<T> in(MailStore store) {
         return new Records<>(store, serverTable(), this);
     }

@@ -1,4 +1,4 @@
-package org.posthouse.resources;
+package org.posthouse.feature;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,40 @@
+package org.posthouse.jobs;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// Threads and elapsed time. Features take both from here, so that a test or a simulator can supply its own.
+public interface Background {
+    /// Returns the JVM's own threads and clock. Only the wiring of a process asks for them.
+    static Background system() {
+        return SystemBackground.INSTANCE;
+    }
+
+    /// Returns monotonic time, as `System.nanoTime` does.
+    long nanos();
+
+    /// Waits; an interrupt ends the wait early and stays set.
+    void sleep(Duration time);
+
+    /// Starts work that mostly waits.
+    void start(String name, Runnable work);
+
+    /// Starts work that computes for long or blocks on files, and so must not take a carrier thread from sessions.
+    void startHeavy(String name, Runnable work);
+
+    /// Waits between two attempts.
+    ///
+    /// @throws IOException if the thread is interrupted
+    default void pause(Duration time) throws IOException {
+        sleep(time);
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted");
+        }
+    }
+
+    default JobRunner jobRunner(String name) {
+        return new JobRunner(name, () -> TimeUnit.NANOSECONDS.toMillis(nanos()), job -> startHeavy(name, job));
+    }
+}

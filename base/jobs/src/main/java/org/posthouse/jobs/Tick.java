@@ -1,0 +1,37 @@
+package org.posthouse.jobs;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Short work that is repeated after a pause. It offers long work to a [JobRunner].
+public record Tick(String name, Duration pause, Work work) {
+    private static final Logger LOG = LoggerFactory.getLogger(Tick.class);
+
+    /// One round of a tick.
+    @FunctionalInterface
+    public interface Work {
+        void run() throws IOException;
+    }
+
+    /// Repeats the work until `stopped` is true. The same failure is logged once, not in every round.
+    public void start(Background background, BooleanSupplier stopped) {
+        background.startHeavy(name, () -> {
+            String lastFailure = "";
+            for (background.sleep(pause); !stopped.getAsBoolean(); background.sleep(pause)) {
+                try {
+                    work.run();
+                    lastFailure = "";
+                } catch (IOException | RuntimeException e) {
+                    if (!e.toString().equals(lastFailure)) {
+                        LOG.warn("{} failed, will retry", name, e);
+                    }
+                    lastFailure = e.toString();
+                }
+                boolean _ = Thread.interrupted(); // A leftover interrupt would end every later pause at once.
+            }
+        });
+    }
+}

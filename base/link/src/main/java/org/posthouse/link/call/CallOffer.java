@@ -1,0 +1,49 @@
+package org.posthouse.link.call;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.Opening;
+
+/// A call with its handler.
+///
+/// @param isVital whether the handler runs on a platform thread, see [LinkServices#registerVital]
+public record CallOffer<Q, A>(LinkCall<Q, A> call, LinkCall.Handler<Q, A> handler, boolean isVital)
+        implements Offer, LinkService {
+
+    public CallOffer<Q, A> vital() {
+        return new CallOffer<>(call, handler, true);
+    }
+
+    @Override
+    public void register(LinkServices services) {
+        if (isVital) {
+            services.registerVital(call.name(), call.callers(), this);
+        } else {
+            services.register(call.name(), call.callers(), this);
+        }
+    }
+
+    /// Returns the handler that this process has registered for a call.
+    @SuppressWarnings("unchecked")
+    // Justification: an offer with the same codecs has the same types.
+    public static <Q, A> Optional<LinkCall.Handler<Q, A>> handlerIn(LinkServices services, LinkCall<Q, A> call) {
+        return services.service(call.name()).orElse(null) instanceof CallOffer<?, ?> offer
+                        && offer.call.request().equals(call.request())
+                        && offer.call.result().equals(call.result())
+                ? Optional.of((LinkCall.Handler<Q, A>) offer.handler)
+                : Optional.empty();
+    }
+
+    @Override
+    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+        try {
+            CallContext context = new CallContext(from.peer(), Optional.of(from), head.fields());
+            return call.result().encode(handler.answer(context, call.request().decode(head, request)));
+        } catch (CallRefusedException e) {
+            return call.result().encodeRefusal(e).orElseThrow(() -> new IOException(e.errorText(), e));
+        }
+    }
+}

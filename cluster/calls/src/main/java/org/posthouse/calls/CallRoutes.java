@@ -1,0 +1,33 @@
+package org.posthouse.calls;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
+
+/// How a process reaches the nodes. A node and the command line each have their own.
+public interface CallRoutes {
+    /// Returns a recent image. It is asked for before every attempt.
+    ClusterImage image() throws IOException;
+
+    /// Returns the link to a node if it is up. Does not wait: the node may be dead, and the next image name another.
+    Optional<Link> link(String node);
+
+    /// Returns the links to nodes that are up.
+    List<Link> nodes() throws IOException;
+
+    /// Returns this process if it is a node, which has no link to itself.
+    default Optional<Self> self() {
+        return Optional.empty();
+    }
+
+    /// Whether the image names virtual servers as operators do, not by their storage groups.
+    default boolean usesOperatorNames() {
+        return false;
+    }
+
+    /// A calling node and the calls that it answers itself.
+    record Self(String node, LinkServices services) {}
+}

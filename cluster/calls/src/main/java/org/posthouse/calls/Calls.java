@@ -1,0 +1,185 @@
+package org.posthouse.calls;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jobs.Background;
+import org.posthouse.link.Link;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.CallOffer;
+import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.link.call.CallRefusedException.Reason;
+import org.posthouse.link.call.CallTarget;
+import org.posthouse.link.call.LinkCall;
+
+/// Makes typed calls: checks the feature level, finds the node that answers, and follows failovers and moves.
+public final class Calls {
+    /// The head field that names the virtual server which the caller found.
+    public static final String SERVER = "virtual-server";
+
+    /// The head field with the version of the caller's image. An owner that is behind catches up first.
+    public static final String VERSION = "version";
+
+    /// A head field that is set if [#SERVER] is the name that operators know.
+    public static final String OPERATOR_NAMES = "operator-names";
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final String NODE = "node:";
+
+    private final CallRoutes routes;
+    private final OwnerWait ownerWait;
+
+    public Calls(CallRoutes routes, Background background) {
+        this(routes, new OwnerWait(background, PATIENCE));
+    }
+
+    private Calls(CallRoutes routes, OwnerWait ownerWait) {
+        this.routes = routes;
+        this.ownerWait = ownerWait;
+    }
+
+    /// Returns a client that waits longer or shorter for an owner. With zero it makes one attempt.
+    public Calls waiting(Duration patience) {
+        return new Calls(routes, new OwnerWait(ownerWait.background(), patience));
+    }
+
+    /// Makes a call at its target.
+    ///
+    /// @throws CallRefusedException if the call was refused
+    /// @throws OwnerUnavailableException if no owner answered
+    public <Q, A> A call(LinkCall<Q, A> call, Q request) throws IOException {
+        return switch (call.target()) {
+            case CallTarget.User<Q> _, CallTarget.Server<Q> _ ->
+                ownerWait.run(call.repeatable(), () -> atOwner(call, request));
+            case CallTarget.AnyNode<Q> _ -> atAnyNode(call, request);
+            case CallTarget.AllNodes<Q> _ -> throw new IllegalArgumentException(call.name() + " needs callAll");
+        };
+    }
+
+    /// Makes a call at every node that is up, this one included, and returns the answers by node name.
+    ///
+    /// @throws IOException if a node refuses, or none answers
+    public <Q, A> SortedMap<String, A> callAll(LinkCall<Q, A> call, Q request) throws IOException {
+        SortedMap<String, A> answers = new TreeMap<>();
+        IOException failure = new IOException("no node can be reached");
+        for (String node : reachable(call)) {
+            try {
+                answers.put(node, at(node, call, request, Map.of()));
+            } catch (IOException e) {
+                failure = unlessRefused(e);
+            }
+        }
+        if (answers.isEmpty()) {
+            throw failure;
+        }
+        return answers;
+    }
+
+    /// Makes one attempt at a node that the caller picks.
+    public <Q, A> A callNode(String node, LinkCall<Q, A> call, Q request) throws IOException {
+        return at(node, call, request, Map.of());
+    }
+
+    private <Q, A> A atAnyNode(LinkCall<Q, A> call, Q request) throws IOException {
+        IOException failure = new IOException("no node can be reached");
+        for (String node : reachable(call)) {
+            try {
+                return at(node, call, request, Map.of());
+            } catch (IOException e) {
+                failure = unlessRefused(e);
+                if (!call.repeatable() && !(e instanceof CallRefusedException)) {
+                    break;
+                }
+            }
+        }
+        throw failure;
+    }
+
+    private static IOException unlessRefused(IOException failure) throws CallRefusedException {
+        if (failure instanceof CallRefusedException refusal && refusal.reason() != Reason.NOT_OWNER) {
+            throw refusal;
+        }
+        return failure;
+    }
+
+    /// Lists this node first.
+    private Iterable<String> reachable(LinkCall<?, ?> call) throws IOException {
+        if (call.level() > 0) {
+            requireLevel(call, routes.image());
+        }
+        var nodes = new LinkedHashSet<String>();
+        routes.self().ifPresent(self -> nodes.add(self.node()));
+        routes.nodes().forEach(link -> nodes.add(link.peer().substring(NODE.length())));
+        return nodes;
+    }
+
+    private <Q, A> A atOwner(LinkCall<Q, A> call, Q request) throws IOException {
+        ClusterImage image;
+        try {
+            image = routes.image();
+        } catch (IOException e) {
+            throw new CallRefusedException(Reason.NOT_OWNER, e.getMessage(), e);
+        }
+        requireLevel(call, image);
+        String server = serverOf(call, request, image);
+        VirtualServer found = image.virtualServers().get(server);
+        if (found == null) {
+            throw new CallRefusedException(Reason.NOT_FOUND, "there is no virtual server '" + server + "'");
+        }
+        Map<String, String> fields = new HashMap<>(Map.of(SERVER, server, VERSION, Long.toString(image.version())));
+        if (routes.usesOperatorNames()) {
+            fields.put(OPERATOR_NAMES, "true");
+        }
+        return at(found.opened().orElseThrow(() -> notOnline(server)).node(), call, request, fields);
+    }
+
+    private <Q, A> A at(String node, LinkCall<Q, A> call, Q request, Map<String, String> fields) throws IOException {
+        Optional<CallRoutes.Self> self = routes.self().filter(own -> own.node().equals(node));
+        if (self.isPresent()) {
+            return CallOffer.handlerIn(self.get().services(), call)
+                    .orElseThrow(
+                            () -> new CallRefusedException(Reason.NOT_OWNER, node + " does not answer " + call.name()))
+                    .answer(new CallContext(NODE + node, Optional.empty(), fields), request);
+        }
+        Link link = routes.link(node)
+                .orElseThrow(() -> new CallRefusedException(
+                        Reason.NOT_OWNER, "there is no link to " + node + "; see 'posthouse status'"));
+        return call.ask(link, request, fields);
+    }
+
+    /// Returns the virtual server at which an image places a call.
+    public static <Q> String serverOf(LinkCall<Q, ?> call, Q request, ClusterImage image) throws CallRefusedException {
+        return switch (call.target()) {
+            case CallTarget.Server<Q> server -> server.name().apply(request);
+            case CallTarget.User<Q> target -> {
+                String address = target.address().apply(request);
+                DirectoryImage.User user =
+                        image.directory().users().get(image.directory().currentAddress(address));
+                if (user == null) {
+                    throw new CallRefusedException(Reason.NOT_FOUND, "no user " + address);
+                }
+                yield user.virtualServer();
+            }
+            case CallTarget.AnyNode<Q> _, CallTarget.AllNodes<Q> _ ->
+                throw new IllegalArgumentException(call.name() + " has no owner");
+        };
+    }
+
+    public static CallRefusedException notOnline(String server) {
+        return new CallRefusedException(Reason.NOT_OWNER, server + " is not online; see 'posthouse status'");
+    }
+
+    private static void requireLevel(LinkCall<?, ?> call, ClusterImage image) throws CallRefusedException {
+        if (image.featureLevel() < call.level()) {
+            throw new CallRefusedException(Reason.NEEDS_UPGRADE, "this needs 'posthouse upgrade --finish' first");
+        }
+    }
+}

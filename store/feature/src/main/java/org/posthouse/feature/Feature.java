@@ -1,0 +1,32 @@
+package org.posthouse.feature;
+
+import java.io.IOException;
+import java.util.List;
+import org.posthouse.cluster.ResourceType;
+import org.posthouse.jobs.Tick;
+import org.posthouse.link.call.Offer;
+import org.posthouse.mailstore.records.RecordKind;
+
+/// Lists what a feature brings to a node. Each list is read once, before the node starts. A feature that has a say in
+/// incoming mail implements `DeliveryFeature` instead.
+public interface Feature {
+    default List<RecordKind<?>> recordKinds() {
+        return List.of();
+    }
+
+    /// Returns the calls, notices and streams that the feature serves.
+    default List<Offer> calls() {
+        return List.of();
+    }
+
+    default List<Tick> ticks() {
+        return List.of();
+    }
+
+    default List<ResourceType<ServiceContext>> resourceTypes() {
+        return List.of();
+    }
+
+    /// Runs once the node has started, before the feature's first tick.
+    default void start() throws IOException {}
+}

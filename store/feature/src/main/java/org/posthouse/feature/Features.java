@@ -1,0 +1,57 @@
+package org.posthouse.feature;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.posthouse.cluster.ResourceType;
+import org.posthouse.link.LinkServices;
+import org.posthouse.mailstore.records.RecordKind;
+
+/// The features of one node, in the order in which they start.
+public final class Features {
+    private final LocalNode node;
+    private final List<Feature> all = new ArrayList<>();
+    private final List<RecordKind<?>> recordKinds = new ArrayList<>();
+
+    public Features(LocalNode node) {
+        this.node = node;
+    }
+
+    /// Adds a feature and returns it.
+    ///
+    /// @throws IllegalStateException if one of its record kinds could read another feature's records
+    public <F extends Feature> F add(F feature) {
+        List<RecordKind<?>> brought = feature.recordKinds();
+        for (RecordKind<?> kind : brought) {
+            for (RecordKind<?> known : recordKinds) {
+                if (kind.overlaps(known)) {
+                    throw new IllegalStateException("the record kinds " + kind + " and " + known + " overlap");
+                }
+            }
+        }
+        recordKinds.addAll(brought);
+        all.add(feature);
+        return feature;
+    }
+
+    /// Returns the features that have a type, such as those with delivery steps.
+    public <T> List<T> ofType(Class<T> type) {
+        return all.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    public void offerCalls(LinkServices services) {
+        all.forEach(feature -> feature.calls().forEach(offer -> offer.register(services)));
+    }
+
+    public List<ResourceType<ServiceContext>> resourceTypes() {
+        return all.stream().flatMap(feature -> feature.resourceTypes().stream()).toList();
+    }
+
+    /// Starts each feature and its ticks, which run until the node stops.
+    public void start() throws IOException {
+        for (Feature feature : all) {
+            feature.start();
+            feature.ticks().forEach(tick -> tick.start(node.background(), node::stopped));
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package org.posthouse.feature;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.calls.Calls;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.Reply;
+import org.posthouse.jobs.Background;
+import org.posthouse.link.Link;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
+
+/// Everything that a feature uses of the node it runs on. A feature is constructed before the node has started: until
+/// then the image is empty, no store is owned, and commands fail.
+public interface LocalNode {
+    String name();
+
+    /// Returns the node's data folder.
+    Path folder();
+
+    /// Returns the image as this node has applied it, which may be a little old.
+    ClusterImage image();
+
+    /// Returns an image that has every change made before this call.
+    ///
+    /// @throws IOException if there is no quorum
+    ClusterImage newestImage(Duration within) throws IOException;
+
+    /// Tells a listener, which must return at once, of the first image after the start and of each later one.
+    void onImage(Consumer<ClusterImage> listener);
+
+    /// Has the coordinator decide a command. The reply may be a refusal.
+    ///
+    /// @throws IOException if no coordinator answered; the command may have been carried out
+    Reply submit(Command command, Duration within) throws IOException;
+
+    /// Whether this node is the coordinator.
+    boolean coordinates();
+
+    boolean stopped();
+
+    /// Returns a virtual server's mail while this node owns it.
+    Optional<MailStore> store(String virtualServer);
+
+    Calls calls();
+
+    /// Returns the links to the other nodes that are up, for streams and notices.
+    List<Link> peers();
+
+    TrustedClock clock();
+
+    /// Returns randomness that is good enough for ids and keys.
+    RandomGenerator random();
+
+    Background background();
+}
