@@ -3,7 +3,7 @@ package org.posthouse.jmap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.jmap.sending.Colleagues;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;

@@ -3,10 +3,10 @@ package org.posthouse.smtp;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Dsn;
 import org.posthouse.delivery.Envelope;
-import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mailstore.Attributes;
 

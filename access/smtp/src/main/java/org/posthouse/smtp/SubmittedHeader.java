@@ -2,9 +2,9 @@ package org.posthouse.smtp;
 
 import java.util.Optional;
 import java.util.Set;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
-import org.posthouse.directory.Addresses;
 import org.posthouse.mailstore.Attributes;
 
 /// Completes the header of one message from a user or relay network, and checks a user's right to its From.

@@ -21,7 +21,7 @@ import org.posthouse.admin.CredentialNames;
 import org.posthouse.admin.Problem;
 import org.posthouse.admin.SharedKeyPair;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.dns.MailDns;
 import org.posthouse.dns.OwnNetwork;
 import org.posthouse.jmap.Jmap;

@@ -18,7 +18,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.change.Command.AddUser;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.link.JoinToken;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.Questions;

@@ -1,7 +1,7 @@
 package org.posthouse.scheduling;
 
 import org.posthouse.cluster.directory.UserRecords;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// Makes a team mailbox answer invitations by itself.
 ///

@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Groups;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.directory.Resolution;
+import org.posthouse.feature.RegistryTable;
 
 /// Users and rooms at one moment, and who may see whom.
 ///

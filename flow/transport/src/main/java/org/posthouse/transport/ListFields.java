@@ -4,8 +4,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.MailingList;
-import org.posthouse.directory.Addresses;
 
 /// The fields of a list's messages (RFC 2369, RFC 2919). Subject and body stay as they are, and signatures with them.
 final class ListFields {

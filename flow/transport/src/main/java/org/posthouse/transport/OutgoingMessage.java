@@ -1,8 +1,8 @@
 package org.posthouse.transport;
 
 import java.util.Map;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.flow.ConnectorLimits;
-import org.posthouse.directory.Addresses;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Attributes;
 

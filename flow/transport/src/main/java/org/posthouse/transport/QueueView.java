@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.mail.SenderTags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;

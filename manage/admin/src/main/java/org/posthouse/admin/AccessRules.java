@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.wire.Balancers;
 
 /// What it takes to use a role. People's own page and the command line are not affected.

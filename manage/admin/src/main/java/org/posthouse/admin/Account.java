@@ -12,11 +12,12 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.directory.Addresses;
 import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
+import org.posthouse.wire.JsonMappers;
 
 /// What people do with their own account. Whatever would outlast a stolen session asks for the password again. Methods
 /// that end the user's sessions return the secret of a new one.
@@ -169,7 +170,7 @@ public final class Account {
     }
 
     private ObjectNode own(String parameter) {
-        return RegistryTable.JSON.createObjectNode().put(parameter, user.address());
+        return JsonMappers.DATA.createObjectNode().put(parameter, user.address());
     }
 
     private JsonNode run(String operation, ObjectNode arguments) {

@@ -20,9 +20,9 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -115,7 +115,7 @@ public final class Audit {
         long wall = clock.millis();
         // Parts within one millisecond keep their order.
         long now = lastMillis.updateAndGet(last -> last >= wall && last < wall + 1000 ? last + 1 : wall);
-        String json = RegistryTable.JSON
+        String json = JsonMappers.DATA
                 .valueToTree(part.with(AuditEntry.time(now), part.changes()))
                 .toString();
         byte[] line = (json + "\n").getBytes(StandardCharsets.UTF_8);

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
+import org.posthouse.wire.JsonMappers;
 
 /// Keeps the whole audit log on every node: a writer pushes each entry, and a node that was away fetches what it lacks.
 record AuditCopies(AuditFiles files) implements LinkService {
@@ -34,7 +34,7 @@ record AuditCopies(AuditFiles files) implements LinkService {
     }
 
     void fetch(Link node, long now) throws IOException {
-        Map<String, Long> theirs = RegistryTable.JSON.readValue(
+        Map<String, Long> theirs = JsonMappers.DATA.readValue(
                 ask(node, "list", digest(), 0, NOTHING), new TypeReference<Map<String, Long>>() {});
         for (String name : theirs.isEmpty() ? Set.<String>of() : files.worthKeeping(theirs, now)) {
             long ours = files.length(name);
@@ -59,7 +59,7 @@ record AuditCopies(AuditFiles files) implements LinkService {
         String name = head.field("name");
         long offset = Long.parseLong(head.field("offset"));
         return switch (head.field("do")) {
-            case "list" -> RegistryTable.JSON.writeValueAsBytes(name.equals(digest()) ? Map.of() : files.lengths());
+            case "list" -> JsonMappers.DATA.writeValueAsBytes(name.equals(digest()) ? Map.of() : files.lengths());
             case "read" -> files.read(name, offset);
             case "write" -> {
                 files.write(name, offset, request);

@@ -14,7 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.wire.JsonMappers;
 
 /// Which entries of the audit log are wanted. Texts match in any case, and `""` matches all.
 ///
@@ -144,7 +144,7 @@ public record AuditQuery(String who, String text, long since, long until, int ma
     /// Empty if it is damaged.
     private static Optional<AuditEntry> parse(String line) {
         try {
-            return Optional.of(RegistryTable.JSON.readValue(line, AuditEntry.class));
+            return Optional.of(JsonMappers.DATA.readValue(line, AuditEntry.class));
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -12,7 +12,7 @@ import org.posthouse.agent.ProgramSecrets;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.RestrictedRole;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 
 /// Decides what a caller may do and see over HTTP. [CommandRules] has the rule for each command.
 ///

@@ -14,7 +14,7 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// Bearer tokens for scripts. One that a user made works only while that user is a cluster administrator.
 public final class BearerTokens {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 
 /// [ClientSettings] in the formats of Thunderbird, Outlook and Apple.
 ///

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.WebResource;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 
 /// What a mail program needs to know. The user name is the address, and it logs in with a password.
 ///

@@ -26,6 +26,7 @@ import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.change.UserImportCommand;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.Delegation;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DomainView;
@@ -35,8 +36,7 @@ import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.compliance.RetentionRule;
 import org.posthouse.compliance.UserSet;
 import org.posthouse.delivery.senders.SenderTable;
-import org.posthouse.directory.Addresses;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// What a caller may do to the image and see of it. The rules look at the cluster's own commands, whose addresses are
 /// canonical, so they hold however an operation spells or finds its arguments.

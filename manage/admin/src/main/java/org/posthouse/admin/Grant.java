@@ -3,7 +3,7 @@ package org.posthouse.admin;
 import java.util.List;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 
 /// A role with the domains to which it is limited.
 ///

@@ -19,8 +19,8 @@ import org.posthouse.admin.AuditEntry.Difference;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.Registry;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.support.Redaction;
+import org.posthouse.wire.JsonMappers;
 
 /// What differs between two images, without secrets. It walks records and maps, so a new field needs nothing here.
 final class ImageDiff {
@@ -118,7 +118,7 @@ final class ImageDiff {
     private static Map<Object, Object> fields(Registry.Entry entry) {
         Map<Object, Object> fields = new LinkedHashMap<>();
         try {
-            Map<?, ?> parsed = RegistryTable.JSON.readValue(entry.value(), Map.class);
+            Map<?, ?> parsed = JsonMappers.DATA.readValue(entry.value(), Map.class);
             fields.putAll(parsed);
         } catch (IOException _) {
             fields.put("value", entry.value()); // not every table holds JSON objects

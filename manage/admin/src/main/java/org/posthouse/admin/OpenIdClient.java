@@ -5,7 +5,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.OidcProvider;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// Webmail's registration at the cluster's OpenID provider. It counts only for the issuer that it was made for, so
 /// that no other is sent its secret.

@@ -28,7 +28,7 @@ import org.posthouse.directory.JwtVerifier;
 import org.posthouse.directory.OidcKeys;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.LogText;
 
 /// The authorization code flow of OpenID Connect (Core section 3.1), with PKCE (RFC 7636). The browser keeps what
@@ -222,7 +222,7 @@ public final class OpenIdFlow {
             if (response.statusCode() != 200) {
                 throw new IOException(request.uri() + ": HTTP status " + response.statusCode());
             }
-            return RegistryTable.JSON.readTree(response.body());
+            return JsonMappers.DATA.readTree(response.body());
         } catch (JsonProcessingException e) {
             throw new IOException(request.uri() + " did not return JSON", e);
         } catch (ExecutionException | TimeoutException e) {

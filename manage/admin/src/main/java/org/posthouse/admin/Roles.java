@@ -6,7 +6,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// Who has which role. A user has one at most.
 public final class Roles {

@@ -12,7 +12,7 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// Users' [Totp] keys and recovery codes. Using a code is a compare-and-set, so it works once in the whole cluster.
 public final class SecondFactors {

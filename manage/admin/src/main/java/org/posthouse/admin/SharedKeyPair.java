@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// A pair of keys that all nodes share, in the registry. The private key is sealed.
 public final class SharedKeyPair {

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
 import org.posthouse.login.LoginThrottle;
+import org.posthouse.wire.JsonMappers;
 
 /// What nodes tell each other of sign-ins and keep only in memory: failures, so that a guesser gains nothing by
 /// reaching another node, and the sessions and used codes of a time without quorum.
@@ -63,7 +63,7 @@ final class SignInMemory implements LinkService {
         share(head(
                 News.OPENED,
                 session.key(),
-                RegistryTable.JSON.valueToTree(session).toString()));
+                JsonMappers.DATA.valueToTree(session).toString()));
     }
 
     /// Whether a session was ended, or a code used, without a quorum.

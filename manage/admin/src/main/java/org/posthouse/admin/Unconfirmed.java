@@ -10,7 +10,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.UserRecords;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.wire.TrustedClock;
 
 /// A change that could lock its author out. It lies over the entry that it would replace and counts only until its

@@ -12,7 +12,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// A browser's session, or a step towards one. It is written when it begins and when it ends, and never in between.
 ///

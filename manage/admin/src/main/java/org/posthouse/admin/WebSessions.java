@@ -14,7 +14,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.wire.TrustedClock;
 
 /// Opens, finds and ends sessions. They are in the registry; those begun without a quorum are in the nodes' memory, and

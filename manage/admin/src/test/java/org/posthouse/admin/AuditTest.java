@@ -21,9 +21,9 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.link.Link;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.JsonMappers;
 
 class AuditTest {
     private static final long SHELF_BYTES = 4000;
@@ -164,8 +164,8 @@ class AuditTest {
                                 false,
                                 List.of(parameter),
                                 MissingNode::getInstance),
-                        RegistryTable.JSON.createObjectNode().put("words", words),
-                        RegistryTable.JSON::nullNode);
+                        JsonMappers.DATA.createObjectNode().put("words", words),
+                        JsonMappers.DATA::nullNode);
     }
 
     @Test
@@ -177,8 +177,8 @@ class AuditTest {
         long now = cluster.millis();
         AuditEntry many = action("api", likeJson).with(AuditEntry.time(now + 1), changes);
         AuditEntry older = action("api", "older").with(AuditEntry.time(now), List.of());
-        String lines = RegistryTable.JSON.writeValueAsString(older) + "\n"
-                + (RegistryTable.JSON.writeValueAsString(many) + "\n").repeat(45); // more than one answer may hold
+        String lines = JsonMappers.DATA.writeValueAsString(older) + "\n"
+                + (JsonMappers.DATA.writeValueAsString(many) + "\n").repeat(45); // more than one answer may hold
         AuditFiles files = new AuditFiles(folder.resolve("import"), Audit.SHELF_BYTES_MAX);
         files.write(AuditFiles.newName("changes", now), 0, lines.getBytes(StandardCharsets.UTF_8));
         AuditEntry shown = many.with(many.time(), changes.subList(0, 2));

@@ -9,7 +9,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MovingUsers;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// A user's account at an old server, and what is to be done with it. Its entry in the registry, under the name that
 /// the user's mail is stored as, has the password as its secret.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.wire.LogText;
 

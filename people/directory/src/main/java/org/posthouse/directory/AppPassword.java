@@ -9,6 +9,7 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.Directory.LogIn;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
 import org.posthouse.wire.LogText;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.change.AddressingEvent;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.posthouse.cluster.directory.Addresses;
 
 /// The Sender Rewriting Scheme: forwarded mail leaves with a sender of ours, so that it passes SPF, from which a bounce
 /// finds its way back. `SRS0=hash=day=domain=local` wraps a sender; `SRS1=hash=forwarder==...` wraps another

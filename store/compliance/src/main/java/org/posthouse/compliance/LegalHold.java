@@ -6,7 +6,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LegalHolds;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// A user's hold in the registry. [HoldKeeper] applies it to the store.
 public record LegalHold(String reason, String by, long sinceSeconds) {

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.UserRecords;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.UnicodeCasemap;
 import org.posthouse.mailstore.AccountScan;

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.directory.Addresses;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// Selects users without listing them all.
 ///

@@ -1,7 +1,7 @@
 package org.posthouse.imap.commands;
 
 import java.io.IOException;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.imap.Decoder;
 import org.posthouse.imap.ImapException.Bad;

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.Dsn;
-import org.posthouse.directory.Addresses;
 import org.posthouse.directory.Redirect;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 

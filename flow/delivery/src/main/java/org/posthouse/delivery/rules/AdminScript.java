@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 
 /// An administrator's script, kept in the registry.
 ///

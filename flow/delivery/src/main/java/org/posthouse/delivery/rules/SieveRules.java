@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Arrived;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.Outgoing;
-import org.posthouse.directory.Addresses;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 

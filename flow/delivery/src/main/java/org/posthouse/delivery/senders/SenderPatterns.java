@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.mail.SenderTags;
 
 /// The entries of sender lists: `eve@example.com`, or `example.com` for a domain and its subdomains.

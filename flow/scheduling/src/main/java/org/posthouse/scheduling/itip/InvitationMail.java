@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.posthouse.calendars.format.Moment;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.mail.NewField;
 import org.posthouse.mail.NewPart;
 import org.posthouse.mail.SystemMail;

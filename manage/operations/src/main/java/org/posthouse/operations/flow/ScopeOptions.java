@@ -3,7 +3,7 @@ package org.posthouse.operations.flow;
 import java.io.IOException;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Failures;
 import org.posthouse.operations.client.Accounts;

@@ -8,7 +8,7 @@ import org.posthouse.cluster.NewsOffer;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.directory.RegistryTable;
+import org.posthouse.feature.RegistryTable;
 import org.posthouse.nntp.Peer;
 
 /// News peers in the registry, by the name of their feed. An entry's secret is our password at that peer. Its

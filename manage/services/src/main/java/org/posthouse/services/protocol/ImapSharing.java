@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.posthouse.cluster.Setting;
-import org.posthouse.directory.Addresses;
+import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.directory.Directory;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.imap.ImapServer;

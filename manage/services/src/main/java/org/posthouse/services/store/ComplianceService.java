@@ -15,7 +15,6 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.compliance.ComplianceHost;
 import org.posthouse.compliance.ComplianceJobs;
 import org.posthouse.compliance.ComplianceRequest;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
@@ -27,13 +26,14 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.Repeating;
 import org.posthouse.services.protocol.MailServices;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
 /// Runs the [ComplianceJobs] of the virtual servers that this node owns, and answers each [ComplianceRequest]:
 /// a call with JSON both ways, for nodes and full operators.
 public final class ComplianceService implements LinkService {
     private static final String KIND = "compliance";
-    private static final ObjectMapper JSON = RegistryTable.JSON;
+    private static final ObjectMapper JSON = JsonMappers.DATA;
     private static final Duration CLUSTER_WITHIN = Duration.ofSeconds(10);
     private static final Duration ANSWER_WITHIN = Duration.ofMinutes(2);
     private static final int REQUEST_BYTES_MAX = 64 << 10;

@@ -11,13 +11,13 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.rules.ScriptError;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
-import org.posthouse.directory.RegistryTable;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
 /// Reads and changes a user's Sieve scripts at the owner of their mail: call `sieve-scripts`, JSON both ways. Every
@@ -54,8 +54,8 @@ public record ScriptService(NodeAgent agent) implements LinkService {
     /// @throws IOException if the outcome is open
     /// @throws ScriptRefusal as the owner has it
     public static Reply ask(Link owner, Request request) throws IOException {
-        byte[] bytes = RegistryTable.JSON.writeValueAsBytes(request);
-        Reply reply = RegistryTable.JSON.readValue(
+        byte[] bytes = JsonMappers.DATA.writeValueAsBytes(request);
+        Reply reply = JsonMappers.DATA.readValue(
                 owner.call(new Opening(KIND, new TreeMap<>()), bytes, TransferService.ANSWER_WITHIN), Reply.class);
         if (reply.refusal != null) {
             throw new ScriptRefusal(reply.refusal, reply.message);
@@ -67,7 +67,7 @@ public record ScriptService(NodeAgent agent) implements LinkService {
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
         Reply reply;
         try {
-            reply = answer(RegistryTable.JSON.readValue(request, Request.class));
+            reply = answer(JsonMappers.DATA.readValue(request, Request.class));
         } catch (ScriptRefusal e) {
             reply = new Reply(List.of(), "", null, e.reason(), e.getMessage());
         } catch (StoreException e) {
@@ -76,7 +76,7 @@ public record ScriptService(NodeAgent agent) implements LinkService {
             }
             reply = new Reply(List.of(), "", null, ScriptRefusal.Reason.OVER_QUOTA, e.getMessage());
         }
-        return RegistryTable.JSON.writeValueAsBytes(reply);
+        return JsonMappers.DATA.writeValueAsBytes(reply);
     }
 
     private Reply answer(Request request) throws IOException {

@@ -1,9 +1,6 @@
 package org.posthouse.services.text;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.posthouse.support.Report;
+import org.posthouse.wire.JsonMappers;
 
 /// The reports that an operator has had made, as JSON files in `operator/reports/` of the folder, the newest
 /// [#KEPT_MAX].
@@ -24,11 +22,7 @@ public final class Reports {
     public static final int KEPT_MAX = 400;
 
     /// For reports, records and cases: a later release's fields are passed over.
-    public static final JsonMapper JSON = JsonMapper.builder()
-            .addModule(new Jdk8Module())
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    public static final JsonMapper JSON = JsonMappers.INDENTED;
 
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss", Locale.ROOT).withZone(ZoneId.of("UTC"));

@@ -1,7 +1,5 @@
-package org.posthouse.directory;
+package org.posthouse.feature;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -13,14 +11,12 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
+import org.posthouse.wire.JsonMappers;
 
 /// A table of the registry whose values are records in JSON.
 public record RegistryTable<T>(String name, Class<T> type) {
-    /// Owns what belongs to no user.
+    /// The owner in the key of a record that belongs to no user.
     public static final String NOBODY = "-";
-
-    public static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public Optional<T> get(ClusterImage image, String key) {
         return image.registry().get(name, key).map(entry -> read(entry.value()));
@@ -34,13 +30,13 @@ public record RegistryTable<T>(String name, Class<T> type) {
         return UserRecords.of(image.registry(), name, owner).values().stream().map(entry -> read(entry.value()));
     }
 
-    /// Sealed; `""` for none.
+    /// Returns the sealed secret of an entry, or `""` if it has none.
     public String secret(ClusterImage image, String key) {
         return image.registry().get(name, key).map(Registry.Entry::secret).orElse("");
     }
 
     public Write put(String key, T value) {
-        return Write.put(name, key, JSON.valueToTree(value).toString());
+        return Write.put(name, key, JsonMappers.DATA.valueToTree(value).toString());
     }
 
     public Write remove(String key) {
@@ -49,13 +45,13 @@ public record RegistryTable<T>(String name, Class<T> type) {
 
     public T read(String value) {
         try {
-            return JSON.readValue(value, type);
+            return JsonMappers.DATA.readValue(value, type);
         } catch (IOException e) {
             throw new UncheckedIOException("an entry of " + name + " cannot be read", e);
         }
     }
 
-    /// The user to whom a key belongs. Only one who has been renamed is searched for.
+    /// Returns the user to whom a key belongs. Only a renamed user takes a search of the directory.
     public static Optional<User> owner(ClusterImage image, String key) {
         return owner(image.directory(), key);
     }

@@ -1,11 +1,10 @@
-package org.posthouse.directory;
+package org.posthouse.cluster.directory;
 
 import java.net.IDN;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.posthouse.cluster.directory.DirectoryImage;
 
 /// The canonical form of addresses: the key under which the directory knows them.
 public final class Addresses {
@@ -31,14 +30,14 @@ public final class Addresses {
         return canonical.substring(canonical.lastIndexOf('@') + 1);
     }
 
-    /// The address without its detail (`user+detail@domain`, RFC 5233), or the same if it has none.
+    /// The address without its detail (`user+detail@domain`, RFC 5233), or the address itself if it has none.
     public static String withoutDetail(String canonical) {
         int at = canonical.lastIndexOf('@');
         int plus = canonical.indexOf('+');
         return plus > 0 && plus < at ? canonical.substring(0, plus) + canonical.substring(at) : canonical;
     }
 
-    /// The domain of an address as DNS has it, as far as it can be spelled so.
+    /// Returns the domain of an address in its ASCII form, or unchanged if it has no such form.
     public static String asciiDomain(String address) {
         String domain = domain(address).toLowerCase(Locale.ROOT);
         try {
@@ -48,12 +47,12 @@ public final class Addresses {
         }
     }
 
-    /// The address with that domain.
+    /// Returns the address with its domain in ASCII form.
     public static String withAsciiDomain(String address) {
         return address.substring(0, address.lastIndexOf('@') + 1) + asciiDomain(address);
     }
 
-    /// With the domain as the directory has it, if it does: `bücher.example` and `xn--bcher-kva.example` are the same.
+    /// Spells the domain of an address as the directory does: `bücher.example` or `xn--bcher-kva.example`.
     public static String spelledAsIn(DirectoryImage image, String address) {
         if (image.domains().containsKey(domain(address))) {
             return address;

@@ -1,0 +1,73 @@
+package org.posthouse.wire;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Set;
+
+/// Replaces files whole or not at all, by writing a draft and renaming it into place.
+public final class AtomicFiles {
+    /// The ending of a draft's name. A crash may leave a draft behind, beside its file.
+    public static final String DRAFT = ".tmp";
+
+    /// What is on stable storage when a write returns.
+    public enum Sync {
+        /// Readers never see half a file, but a loss of power may leave one.
+        NONE,
+        /// A loss of power leaves the old file or the new one.
+        CONTENT,
+        /// A loss of power leaves the new file.
+        CONTENT_AND_NAME
+    }
+
+    /// Writes a file's content, and leaves the stream open.
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private AtomicFiles() {}
+
+    /// Replaces a file, which is on stable storage when this returns.
+    public static void write(Path file, byte[] content) throws IOException {
+        write(file, content, Sync.CONTENT_AND_NAME);
+    }
+
+    public static void write(Path file, byte[] content, Sync sync, FileAttribute<?>... attributes) throws IOException {
+        write(file, file.resolveSibling(file.getFileName() + DRAFT), out -> out.write(content), sync, attributes);
+    }
+
+    /// Replaces a file by way of a draft that the caller names, on the same file system.
+    public static void write(Path file, Path draft, Content content, Sync sync, FileAttribute<?>... attributes)
+            throws IOException {
+        // A leftover draft is never reused: it may have other permissions, or be a link that leads root elsewhere.
+        Files.deleteIfExists(draft);
+        try (FileChannel channel =
+                FileChannel.open(draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
+            content.writeTo(Channels.newOutputStream(channel));
+            if (sync != Sync.NONE) {
+                channel.force(true);
+            }
+        } catch (FileAlreadyExistsException e) {
+            throw new IOException("two processes write " + file + " at once", e);
+        }
+        rename(draft, file);
+        if (sync == Sync.CONTENT_AND_NAME) {
+            try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
+                folder.force(true);
+            }
+        }
+    }
+
+    /// Renames a file or a folder in one step, replacing a file of the new name. Nothing is forced to disk.
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+}
