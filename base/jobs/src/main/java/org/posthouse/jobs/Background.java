@@ -3,6 +3,7 @@ package org.posthouse.jobs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /// Threads and elapsed time. Features take both from here, so that a test or a simulator can supply its own.
@@ -34,7 +35,23 @@ public interface Background {
         }
     }
 
+    /// Returns [#start] as an executor.
+    default Executor threads(String name) {
+        return work -> start(name, work);
+    }
+
+    /// Returns [#startHeavy] as an executor.
+    default Executor heavyThreads(String name) {
+        return work -> startHeavy(name, work);
+    }
+
+    /// Returns a runner for jobs that may compute for minutes.
     default JobRunner jobRunner(String name) {
-        return new JobRunner(name, () -> TimeUnit.NANOSECONDS.toMillis(nanos()), job -> startHeavy(name, job));
+        return new JobRunner(name, () -> TimeUnit.NANOSECONDS.toMillis(nanos()), heavyThreads(name));
+    }
+
+    /// Returns a runner for jobs that mostly wait.
+    default JobRunner lightJobRunner(String name) {
+        return new JobRunner(name, () -> TimeUnit.NANOSECONDS.toMillis(nanos()), threads(name));
     }
 }

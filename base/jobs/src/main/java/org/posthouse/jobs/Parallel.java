@@ -1,7 +1,6 @@
 package org.posthouse.jobs;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -14,27 +13,38 @@ public final class Parallel {
 
     private Parallel() {}
 
-    /// After a failure nothing new is begun, and the failure is thrown once all has ended.
     public static <T> void forEach(Stream<T> all, Consumer<T> change) {
-        forEach(all, THREADS, change);
+        forEach(Background.system(), all, change);
     }
 
     public static <T> void forEach(Stream<T> all, int threadsMax, Consumer<T> change) {
-        Semaphore running = new Semaphore(threadsMax);
+        forEach(Background.system(), all, threadsMax, change);
+    }
+
+    /// After a failure nothing new is begun, and the failure is thrown once all has ended.
+    public static <T> void forEach(Background background, Stream<T> all, Consumer<T> change) {
+        forEach(background, all, THREADS, change);
+    }
+
+    public static <T> void forEach(Background background, Stream<T> all, int threadsMax, Consumer<T> change) {
+        Executor threads = background.threads("parallel");
+        Semaphore free = new Semaphore(threadsMax);
         AtomicReference<RuntimeException> failure = new AtomicReference<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try {
             all.takeWhile(_ -> failure.get() == null).forEach(each -> {
-                running.acquireUninterruptibly();
+                free.acquireUninterruptibly();
                 threads.execute(() -> {
                     try {
                         change.accept(each);
                     } catch (RuntimeException e) {
                         failure.compareAndSet(null, e);
                     } finally {
-                        running.release();
+                        free.release();
                     }
                 });
             });
+        } finally {
+            free.acquireUninterruptibly(threadsMax);
         }
         if (failure.get() != null) {
             throw failure.get();
