@@ -26,7 +26,7 @@ import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.monitoring.Monitoring;
-import org.posthouse.operations.ServedOperations;
+import org.posthouse.operations.catalog.ServedOperations;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.flow.NameServers;

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.posthouse.operations.OperationCatalog;
+import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.services.machine.Subprocess;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.app.JavaLogging;
 import org.posthouse.cli.sendmail.SendmailCommand;
-import org.posthouse.operations.OperationCatalog;
+import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.services.machine.Machine;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;

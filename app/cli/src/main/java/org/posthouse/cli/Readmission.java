@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.time.Duration;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 
 /// The rules for admitting a machine under the name of a member, as after a lost disk.
 final class Readmission {

@@ -8,8 +8,8 @@ import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command.AddNode;
 import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.coordinator.SiteDecisions;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import picocli.CommandLine.Option;
 
 /// The site of a machine that is being added.

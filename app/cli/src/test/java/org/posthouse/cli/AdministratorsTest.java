@@ -33,7 +33,7 @@ import org.posthouse.app.NodeProcess;
 import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.frontend.FrontEnd;
-import org.posthouse.operations.OperationCatalog;
+import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.DomainScope;

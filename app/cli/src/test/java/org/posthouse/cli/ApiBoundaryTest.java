@@ -16,8 +16,8 @@ import org.posthouse.admin.Authorization;
 import org.posthouse.admin.DeniedException;
 import org.posthouse.admin.GuardedOperations;
 import org.posthouse.admin.UncheckedCommands;
-import org.posthouse.operations.OperationCatalog;
-import org.posthouse.operations.ServedOperations;
+import org.posthouse.operations.catalog.OperationCatalog;
+import org.posthouse.operations.catalog.ServedOperations;
 import picocli.CommandLine;
 
 /// What the API offers, what serves it, and where access is decided.

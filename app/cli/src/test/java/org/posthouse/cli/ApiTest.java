@@ -33,7 +33,7 @@ import org.posthouse.app.FrontEndProcess;
 import org.posthouse.app.NodeProcess;
 import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.frontend.FrontEnd;
-import org.posthouse.operations.OperationCatalog;
+import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;

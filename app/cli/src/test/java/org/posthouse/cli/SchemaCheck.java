@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.posthouse.operations.OperationCatalog;
+import org.posthouse.operations.catalog.OperationCatalog;
 import org.posthouse.services.text.Reports;
 import picocli.CommandLine.ParseResult;
 

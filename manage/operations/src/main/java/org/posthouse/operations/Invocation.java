@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.services.machine.Installation;
 
 /// One run of an operation: its connection to the cluster, opened at first use, and its messages.

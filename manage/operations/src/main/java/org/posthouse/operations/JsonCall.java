@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.posthouse.admin.Operation;
 import org.posthouse.admin.Problem;
 import org.posthouse.admin.ProblemType;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.text.Reports;

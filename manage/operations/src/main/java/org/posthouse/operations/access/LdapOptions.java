@@ -13,9 +13,9 @@ import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.directory.LdapSyntax;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.services.Keyring;
 
 /// What `ldap set` is told. What it is not told stays as it is.

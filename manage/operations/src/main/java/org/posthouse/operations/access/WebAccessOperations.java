@@ -19,12 +19,12 @@ import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
 

@@ -17,8 +17,7 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.ImportedHash;
 import org.posthouse.directory.ScramCredential;
 import org.posthouse.directory.StoredPassword;
-import org.posthouse.operations.Failures;
-import org.posthouse.operations.Failures.UnknownNameException;
+import org.posthouse.operations.client.Failures.UnknownNameException;
 
 /// What commands about users share: addresses as people type them, and passwords as the directory keeps them.
 public final class Accounts {

@@ -39,7 +39,6 @@ import org.posthouse.link.Links;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.RemoteException;
 import org.posthouse.link.Renewal;
-import org.posthouse.operations.Failures;
 import org.posthouse.services.Keyring;
 import org.posthouse.services.RemoteCall;
 import org.posthouse.services.Secrets;

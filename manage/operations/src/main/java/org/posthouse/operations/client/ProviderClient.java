@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.TreeMap;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.link.Opening;
-import org.posthouse.operations.Failures;
 import org.posthouse.services.NodeProviders;
 
 /// Reaches LDAP and OpenID providers from the command line, through a node's [NodeProviders].

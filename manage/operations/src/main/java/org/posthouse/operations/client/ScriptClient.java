@@ -7,7 +7,6 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.link.Link;
-import org.posthouse.operations.Failures;
 import org.posthouse.services.store.ScriptService;
 import org.posthouse.services.store.TransferService;
 

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.util.Optional;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.settings.AllSettings;
 
 @Topic(name = "cluster")

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import org.posthouse.agent.ProgramSecrets;
 import org.posthouse.cluster.HistoryEntry;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.client.Failures.UsageException;
 
 @Topic(name = "events")
 public final class EventOperations {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.posthouse.admin.ProblemType;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.StatusQuery;
 
 /// That a node has left the cluster. Tells what it still has, and gives up when none of that is on its way.

@@ -24,7 +24,6 @@ import org.posthouse.cluster.change.Command.SetGroupProperty;
 import org.posthouse.cluster.change.Command.SetGroupWanted;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
@@ -32,6 +31,7 @@ import org.posthouse.operations.Prompts;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.Waiting;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
@@ -245,7 +245,7 @@ public final class GroupOperations {
     /// The image's virtual server.
     ///
     /// @throws IOException if there is none of that name
-    static VirtualServer server(ClusterImage image, String name) throws IOException {
+    public static VirtualServer server(ClusterImage image, String name) throws IOException {
         SortedMap<String, VirtualServer> servers = image.virtualServers();
         if (!servers.containsKey(name)) {
             throw Failures.notFound("no virtual server '" + name + "'; there are " + servers.keySet());

@@ -14,7 +14,7 @@ import org.posthouse.cluster.RoomPolicy;
 import org.posthouse.cluster.SharedStorage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;

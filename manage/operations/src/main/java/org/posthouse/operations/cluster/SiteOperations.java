@@ -15,12 +15,12 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.SetSite;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.StatusText;
 import org.posthouse.services.health.SiteTroubles;
 

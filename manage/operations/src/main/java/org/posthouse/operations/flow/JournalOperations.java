@@ -15,12 +15,12 @@ import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.feature.RegistryTable;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.services.text.TextTable;
 
 @Topic(name = "journal", help = "Send an archive a report with each message and all its recipients.")

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures;
 
 /// Selects a domain, a user, or by default the cluster.
 record ScopeOptions(

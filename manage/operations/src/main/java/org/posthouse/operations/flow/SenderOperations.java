@@ -21,13 +21,13 @@ import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.DomainScope;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.TransferClient;
 import org.posthouse.services.text.TextTable;
 

@@ -14,10 +14,10 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.directory.Grantee;
 import org.posthouse.directory.LdapGroups;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.Failures.UsageException;
 
 /// Members and delegates as operators name them.
 final class Grantees {

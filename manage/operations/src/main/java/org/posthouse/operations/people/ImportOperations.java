@@ -24,13 +24,13 @@ import org.posthouse.migration.ImportAccount.Task;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.Waiting;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.wire.LogText;
 
 @Topic(name = "import")

@@ -18,14 +18,13 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
-import org.posthouse.operations.client.MoveProgress;
-import org.posthouse.operations.client.MoveProgress.MoveList;
+import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.people.MoveProgress.MoveList;
 import org.posthouse.services.text.ByteSize;
 
 @Topic(name = "user")

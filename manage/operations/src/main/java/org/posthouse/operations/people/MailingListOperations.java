@@ -15,13 +15,13 @@ import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.MailingList.Posting;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.text.TextTable;
 
 @Topic(name = "list", help = "Add, change, show and remove mailing lists.")

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.posthouse.directory.ProviderTls;
 import org.posthouse.migration.RemoteTls;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Prompts;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.pop3.OldServer;
 import org.posthouse.pop3.UidlImport;
 

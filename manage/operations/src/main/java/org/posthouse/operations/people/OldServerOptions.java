@@ -20,8 +20,8 @@ import org.posthouse.migration.RemoteServer;
 import org.posthouse.migration.RemoteUrl;
 import org.posthouse.migration.dav.RemoteDav;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Prompts;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.wire.TextFile;
 
 /// How an old server is used. The cluster remembers these for its URL, so they are given once.

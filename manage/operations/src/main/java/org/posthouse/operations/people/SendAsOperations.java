@@ -15,12 +15,12 @@ import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.directory.Grantee;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.services.text.TextTable;
 
 @Topic(name = "send-as", help = "Let people send from the address of another user, a list or a team mailbox.")

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.migration.ImportAccount;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures.UsageException;
+import org.posthouse.operations.client.Failures.UsageException;
 
 /// The users whom an import or a move concerns.
 record UserSelection(

@@ -31,12 +31,12 @@ import org.posthouse.backup.Repository;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.Questions;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.wire.Pem;
 
 @Topic(

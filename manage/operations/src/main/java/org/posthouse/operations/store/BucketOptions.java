@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.backup.storage.Target;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures.UsageException;
+import org.posthouse.operations.client.Failures.UsageException;
 
 /// How to reach an S3 bucket.
 public record BucketOptions(

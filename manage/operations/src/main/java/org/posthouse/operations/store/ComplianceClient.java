@@ -18,10 +18,10 @@ import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.compliance.ComplianceRequest;
 import org.posthouse.compliance.UserSet;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.services.store.ComplianceService;
 import org.posthouse.services.store.TransferService;
 

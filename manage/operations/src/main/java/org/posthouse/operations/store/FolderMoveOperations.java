@@ -10,13 +10,13 @@ import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
-import org.posthouse.operations.client.MoveProgress.MoveList;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.people.MailMoveOperations;
+import org.posthouse.operations.people.MoveProgress.MoveList;
 
 @Topic(name = "folder")
 public final class FolderMoveOperations {

@@ -13,9 +13,9 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.compliance.MailQuery;
 import org.posthouse.compliance.UserSet;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.Since;
 

@@ -19,11 +19,11 @@ import org.posthouse.backup.BackupService;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.Topic;
+import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.text.Since;
 import org.posthouse.wire.LogText;
 

@@ -28,13 +28,13 @@ import org.posthouse.compliance.RetentionRule;
 import org.posthouse.compliance.ScanPosition;
 import org.posthouse.compliance.UserSet;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
-import org.posthouse.operations.Failures.UsageException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.operations.client.Failures;
+import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.text.TextTable;
 
 @Topic(

@@ -1,4 +1,4 @@
-package org.posthouse.operations;
+package org.posthouse.operations.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.Operation;
 import org.posthouse.admin.UncheckedCommands;
+import org.posthouse.operations.Declaration;
+import org.posthouse.operations.JsonCall;
 import org.posthouse.services.RemoteCall;
 import org.posthouse.services.ServingNode;
 

@@ -1,9 +1,14 @@
-package org.posthouse.operations;
+package org.posthouse.operations.catalog;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
+import org.posthouse.operations.Declaration;
+import org.posthouse.operations.Op;
+import org.posthouse.operations.Topic;
 import org.posthouse.operations.access.AuditOperations;
 import org.posthouse.operations.access.LdapOperations;
 import org.posthouse.operations.access.OidcOperations;
@@ -18,7 +23,6 @@ import org.posthouse.operations.cluster.ClusterOperations;
 import org.posthouse.operations.cluster.EventOperations;
 import org.posthouse.operations.cluster.FrontEndOperations;
 import org.posthouse.operations.cluster.GroupOperations;
-import org.posthouse.operations.cluster.GroupRecoveryOperations;
 import org.posthouse.operations.cluster.MetricOperations;
 import org.posthouse.operations.cluster.MoveOperations;
 import org.posthouse.operations.cluster.NodeOperations;
@@ -58,6 +62,7 @@ import org.posthouse.operations.settings.SettingsOperations;
 import org.posthouse.operations.store.BackupOperations;
 import org.posthouse.operations.store.FolderMoveOperations;
 import org.posthouse.operations.store.FolderOperations;
+import org.posthouse.operations.store.GroupRecoveryOperations;
 import org.posthouse.operations.store.HoldOperations;
 import org.posthouse.operations.store.IncidentOperations;
 import org.posthouse.operations.store.MailOperations;
@@ -72,7 +77,7 @@ import org.posthouse.operations.support.ValidateOperations;
 
 /// All operations. Those of a topic are loaded only when it is asked for.
 public final class OperationCatalog {
-    private static final List<Class<?>> TOPICS = List.of(
+    private static final List<Class<?>> BUILT_IN = List.of(
             SettingsOperations.class,
             // The cluster
             AddressOperations.class,
@@ -82,7 +87,6 @@ public final class OperationCatalog {
             EventOperations.class,
             FrontEndOperations.class,
             GroupOperations.class,
-            GroupRecoveryOperations.class,
             MetricOperations.class,
             MoveOperations.class,
             NodeOperations.class,
@@ -124,6 +128,7 @@ public final class OperationCatalog {
             BackupOperations.class,
             FolderOperations.class,
             FolderMoveOperations.class,
+            GroupRecoveryOperations.class,
             HoldOperations.class,
             IncidentOperations.class,
             MailOperations.class,
@@ -145,7 +150,23 @@ public final class OperationCatalog {
             RoleOperations.class,
             TokenOperations.class);
 
+    private static final Set<Class<?>> TOPICS = new CopyOnWriteArraySet<>(BUILT_IN);
+
     private OperationCatalog() {}
+
+    /// Adds the operations of a [Topic] class from another module to this process's command line, API and OpenAPI
+    /// description. Call it before the command line is built or a node starts.
+    public static void add(Class<?> topic) {
+        if (!topic.isAnnotationPresent(Topic.class)) {
+            throw new IllegalArgumentException(topic.getName() + " must be annotated with @Topic");
+        }
+        TOPICS.add(topic);
+    }
+
+    /// Undoes [#add], so that a test leaves no command behind.
+    public static void remove(Class<?> topic) {
+        TOPICS.remove(topic);
+    }
 
     /// The classes with a [Topic] that begins with this word, each before its subtopics.
     public static List<Class<?>> topics(String word) {
@@ -170,7 +191,7 @@ public final class OperationCatalog {
                 .sorted(Comparator.comparing(each -> each.op().name()));
     }
 
-    /// One that the API offers.
+    /// The operation of that name, if the API offers it.
     public static Optional<Declaration> find(String name) {
         return topics(firstWord(name)).stream()
                 .flatMap(OperationCatalog::of)

@@ -1,4 +1,4 @@
-package org.posthouse.operations.cluster;
+package org.posthouse.operations.store;
 
 import static org.posthouse.admin.Permission.MANAGE_CLUSTER;
 import static org.posthouse.operations.Op.Trait.CHANGE;
@@ -19,16 +19,16 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.recovery.GroupRecovery;
 import org.posthouse.operations.Arg;
-import org.posthouse.operations.Failures;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.StatusQuery;
-import org.posthouse.operations.store.RestoreOperations;
+import org.posthouse.operations.cluster.GroupOperations;
 
-/// `group recover`.
+/// `group recover`, which brings back a virtual server that has lost most of its replicas.
 @Topic(name = "group")
 public final class GroupRecoveryOperations {
     /// A survivor may have to be copied to a node that has room first.
@@ -98,7 +98,7 @@ public final class GroupRecoveryOperations {
             return "";
         }
 
-        /// The one that has applied most. One that was never filled has nothing.
+        /// The survivor that has applied the most entries. A replica that was never filled does not count.
         private Optional<StatusReport.ReplicaStatus> survivor(Invocation call, ClusterImage image, VirtualServer server)
                 throws IOException {
             List<Replica> living = GroupRecovery.survivors(image, server);

@@ -1,4 +1,4 @@
-package org.posthouse.operations;
+package org.posthouse.operations.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -11,7 +11,6 @@ import org.posthouse.admin.ProblemType;
 import org.posthouse.calls.OwnerUnavailableException;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.link.call.CallRefusedException;
-import org.posthouse.operations.client.ClusterControl;
 
 /// How operations fail. An [IOException] is HTTP 409 and an [IllegalArgumentException] 400, both with exit status 1.
 /// A wrapped exception keeps its problem type.

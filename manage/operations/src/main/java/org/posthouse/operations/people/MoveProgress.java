@@ -1,4 +1,4 @@
-package org.posthouse.operations.client;
+package org.posthouse.operations.people;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +12,7 @@ import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMove.Phase;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.operations.Invocation;
+import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
@@ -25,7 +26,7 @@ public final class MoveProgress {
 
     /// @param name a user's address, or a folder
     /// @param kind `user`, `public` or `shared`
-    /// @param limitBytes a second; 0 for none
+    /// @param limitBytes the most bytes copied in a second; 0 for no limit
     /// @param pauseMillis how long clients waited at the cut-over; 0 if that is not known
     /// @param problem why the last step failed, or the move was given up; `""` for none
     public record ShownMove(
@@ -56,7 +57,7 @@ public final class MoveProgress {
                     progress.problem());
         }
 
-        /// How far it has come.
+        /// How far the move has come.
         public String progressText() {
             String size = BackupResult.size(bytesTotal);
             String text = "";
@@ -106,7 +107,7 @@ public final class MoveProgress {
                 .toList());
     }
 
-    /// Waits until they have ended, or need an operator. They go on if this is interrupted.
+    /// Waits until the moves have ended or need an operator. The moves go on if the wait is interrupted.
     public static MoveList await(Invocation call, Collection<String> keys) throws IOException {
         long toldAt = System.nanoTime();
         for (long pause = POLL_MILLIS; ; pause = Math.min(pause + 20, 2000)) {
