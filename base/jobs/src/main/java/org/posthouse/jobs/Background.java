@@ -3,6 +3,7 @@ package org.posthouse.jobs;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -24,6 +25,14 @@ public interface Background {
 
     /// Starts work that computes for long or blocks on files, and so must not take a carrier thread from sessions.
     void startHeavy(String name, Runnable work);
+
+    /// Waits until a future is done, or for a time at most. The default looks every 10 ms.
+    default void await(CompletableFuture<?> event, Duration most) {
+        long begun = nanos();
+        for (long left = most.toNanos(); left > 0 && !event.isDone(); left = most.toNanos() - (nanos() - begun)) {
+            sleep(Duration.ofNanos(Math.min(left, 10_000_000)));
+        }
+    }
 
     /// Waits between two attempts.
     ///

@@ -1,6 +1,8 @@
 package org.posthouse.jobs;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// The JVM's own threads and monotonic clock.
 final class SystemBackground implements Background {
@@ -17,6 +19,15 @@ final class SystemBackground implements Background {
             Thread.sleep(time);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void await(CompletableFuture<?> event, Duration most) {
+        if (!event.isDone()) {
+            var _ = event.handle((_, _) -> true)
+                    .completeOnTimeout(false, most.toNanos(), TimeUnit.NANOSECONDS)
+                    .join();
         }
     }
 

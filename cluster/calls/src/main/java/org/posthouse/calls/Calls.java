@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -31,24 +32,54 @@ public final class Calls {
     /// A head field that is set if [#SERVER] is the name that operators know.
     public static final String OPERATOR_NAMES = "operator-names";
 
+    /// How long imports, exports and restores wait for an owner.
+    public static final Duration BULK_PATIENCE = Duration.ofSeconds(90);
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String NODE = "node:";
 
     private final CallRoutes routes;
     private final OwnerWait ownerWait;
+    private final AtomicReference<ClusterImage> kept; // null unless the client is from startingFrom
 
     public Calls(CallRoutes routes, Background background) {
-        this(routes, new OwnerWait(background, PATIENCE));
+        this(routes, new OwnerWait(background, PATIENCE), null);
     }
 
-    private Calls(CallRoutes routes, OwnerWait ownerWait) {
+    private Calls(CallRoutes routes, OwnerWait ownerWait, AtomicReference<ClusterImage> kept) {
         this.routes = routes;
         this.ownerWait = ownerWait;
+        this.kept = kept;
     }
 
     /// Returns a client that waits longer or shorter for an owner. With zero it makes one attempt.
     public Calls waiting(Duration patience) {
-        return new Calls(routes, new OwnerWait(ownerWait.background(), patience));
+        return new Calls(routes, new OwnerWait(ownerWait.background(), patience), kept);
+    }
+
+    /// Returns a client for many calls in a row. It uses `image` until an attempt fails, since the command line would
+    /// otherwise fetch the whole image for each call.
+    public Calls startingFrom(ClusterImage image) {
+        return new Calls(routes, ownerWait, new AtomicReference<>(image));
+    }
+
+    /// Returns the image by which the next attempt finds its owner.
+    public ClusterImage image() throws IOException {
+        if (kept == null) {
+            return routes.image();
+        }
+        synchronized (kept) {
+            ClusterImage image = kept.get();
+            if (image == null) {
+                image = routes.image();
+                kept.set(image);
+            }
+            return image;
+        }
+    }
+
+    public Background background() {
+        return ownerWait.background();
     }
 
     /// Makes a call at its target.
@@ -58,7 +89,7 @@ public final class Calls {
     public <Q, A> A call(LinkCall<Q, A> call, Q request) throws IOException {
         return switch (call.target()) {
             case CallTarget.User<Q> _, CallTarget.Server<Q> _ ->
-                ownerWait.run(call.repeatable(), () -> atOwner(call, request));
+                ownerWait.run(call.repeatable(), () -> attempt(call, request));
             case CallTarget.AnyNode<Q> _ -> atAnyNode(call, request);
             case CallTarget.AllNodes<Q> _ -> throw new IllegalArgumentException(call.name() + " needs callAll");
         };
@@ -81,6 +112,18 @@ public final class Calls {
             throw failure;
         }
         return answers;
+    }
+
+    /// Makes one attempt at the owner, for a caller that has an [OwnerWait] or a job to repeat it.
+    public <Q, A> A attempt(LinkCall<Q, A> call, Q request) throws IOException {
+        try {
+            return atOwner(call, request);
+        } catch (IOException e) {
+            if (kept != null) {
+                kept.set(null);
+            }
+            throw e;
+        }
     }
 
     /// Makes one attempt at a node that the caller picks.
@@ -124,21 +167,20 @@ public final class Calls {
     private <Q, A> A atOwner(LinkCall<Q, A> call, Q request) throws IOException {
         ClusterImage image;
         try {
-            image = routes.image();
+            image = image();
         } catch (IOException e) {
             throw new CallRefusedException(Reason.NOT_OWNER, e.getMessage(), e);
         }
         requireLevel(call, image);
         String server = serverOf(call, request, image);
-        VirtualServer found = image.virtualServers().get(server);
-        if (found == null) {
+        if (!image.virtualServers().containsKey(server)) {
             throw new CallRefusedException(Reason.NOT_FOUND, "there is no virtual server '" + server + "'");
         }
         Map<String, String> fields = new HashMap<>(Map.of(SERVER, server, VERSION, Long.toString(image.version())));
         if (routes.usesOperatorNames()) {
             fields.put(OPERATOR_NAMES, "true");
         }
-        return at(found.opened().orElseThrow(() -> notOnline(server)).node(), call, request, fields);
+        return at(ownerOf(image, server), call, request, fields);
     }
 
     private <Q, A> A at(String node, LinkCall<Q, A> call, Q request, Map<String, String> fields) throws IOException {
@@ -171,6 +213,14 @@ public final class Calls {
             case CallTarget.AnyNode<Q> _, CallTarget.AllNodes<Q> _ ->
                 throw new IllegalArgumentException(call.name() + " has no owner");
         };
+    }
+
+    /// Returns the name of the node that owns a virtual server.
+    public static String ownerOf(ClusterImage image, String server) throws CallRefusedException {
+        return Optional.ofNullable(image.virtualServers().get(server))
+                .flatMap(VirtualServer::opened)
+                .orElseThrow(() -> notOnline(server))
+                .node();
     }
 
     public static CallRefusedException notOnline(String server) {

@@ -53,6 +53,13 @@ public interface LocalNode {
     /// Returns the links to the other nodes that are up, for streams and notices.
     List<Link> peers();
 
+    /// Returns the link to another node if it is up.
+    default Optional<Link> link(String node) {
+        return peers().stream()
+                .filter(link -> link.peer().equals("node:" + node))
+                .findFirst();
+    }
+
     TrustedClock clock();
 
     /// Returns randomness that is good enough for ids and keys.

@@ -1,10 +1,12 @@
 package org.posthouse.link.call;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 
 /// A call with its handler.
@@ -12,6 +14,7 @@ import org.posthouse.link.Opening;
 /// @param isVital whether the handler runs on a platform thread, see [LinkServices#registerVital]
 public record CallOffer<Q, A>(LinkCall<Q, A> call, LinkCall.Handler<Q, A> handler, boolean isVital)
         implements Offer, LinkService {
+    private static final Duration REQUEST_WITHIN = Duration.ofSeconds(30);
 
     public CallOffer<Q, A> vital() {
         return new CallOffer<>(call, handler, true);
@@ -39,7 +42,27 @@ public record CallOffer<Q, A>(LinkCall<Q, A> call, LinkCall.Handler<Q, A> handle
 
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+        return call.streamedBytesMax() == 0 ? answer(from, head, request) : LinkService.super.call(from, head, request);
+    }
+
+    @Override
+    public void stream(Link from, LinkStream stream) throws IOException {
+        if (call.streamedBytesMax() == 0) {
+            LinkService.super.stream(from, stream);
+            return;
+        }
+        stream.readTimeout(REQUEST_WITHIN);
+        stream.output().write(answer(from, stream.opening(), stream.input().readNBytes(call.streamedBytesMax())));
+        stream.finish();
+    }
+
+    private byte[] answer(Link from, Opening head, byte[] request) throws IOException {
         try {
+            if (call.streamedBytesMax() > 0 && request.length == call.streamedBytesMax()) {
+                throw new CallRefusedException(
+                        CallRefusedException.Reason.OVER_LIMIT,
+                        "a request must be smaller than " + (request.length >> 10) + " KB");
+            }
             CallContext context = new CallContext(from.peer(), Optional.of(from), head.fields());
             return call.result().encode(handler.answer(context, call.request().decode(head, request)));
         } catch (CallRefusedException e) {
