@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Audit;
 import org.posthouse.agent.AgentNode;
@@ -29,6 +31,7 @@ import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliverService;
 import org.posthouse.delivery.HourlyLimit;
+import org.posthouse.delivery.NodeAddressBook;
 import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.ServerScanner;
@@ -40,9 +43,14 @@ import org.posthouse.directory.DirectoryService;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
+import org.posthouse.feature.Feature;
 import org.posthouse.feature.Features;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
-import org.posthouse.imap.ImapServer;
+import org.posthouse.imap.ImapLimits;
+import org.posthouse.imap.ImapSettings;
+import org.posthouse.imap.ImapType;
+import org.posthouse.imap.Sharing;
 import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
@@ -50,8 +58,12 @@ import org.posthouse.link.LinkSettings;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
 import org.posthouse.login.LoginSuccess;
+import org.posthouse.login.LoginThrottle;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.managesieve.ManageSieveType;
 import org.posthouse.migration.RemoteLogins;
+import org.posthouse.pop3.Pop3Type;
+import org.posthouse.quarantine.learning.JunkMoves;
 import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
@@ -81,12 +93,8 @@ import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
 import org.posthouse.services.people.NodeUsers;
 import org.posthouse.services.protocol.CalendarCluster;
-import org.posthouse.services.protocol.MailServices;
-import org.posthouse.services.protocol.ManageSieveType;
 import org.posthouse.services.protocol.NewsType;
 import org.posthouse.services.protocol.NodeFeeds;
-import org.posthouse.services.protocol.Pop3Type;
-import org.posthouse.services.protocol.SessionType;
 import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.protocol.WarmUp;
 import org.posthouse.services.protocol.WebSending;
@@ -105,9 +113,15 @@ import org.posthouse.services.store.OldServers;
 import org.posthouse.services.store.RestoreGate;
 import org.posthouse.services.store.ScriptService;
 import org.posthouse.services.store.UidlService;
-import org.posthouse.session.SessionService;
+import org.posthouse.session.ClientAccess;
+import org.posthouse.session.CurrentOffer;
+import org.posthouse.session.MailboxLogin;
+import org.posthouse.session.SessionServer;
+import org.posthouse.session.SessionType;
 import org.posthouse.sharing.ClusterStores;
+import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingService;
+import org.posthouse.smtp.SmtpType;
 import org.posthouse.transport.DirectMail;
 import org.posthouse.transport.DirectRelay;
 import org.posthouse.transport.Egress;
@@ -155,6 +169,9 @@ public final class NodeProcess {
     private final ClusterStores stores;
     private final ClockKeeper clock;
     private NodeCertificates certificates; // once it has started
+    private ImapType imap;
+    private Pop3Type pop3;
+    private SmtpType smtp;
     private ContentScanners scanners; // the same
     private NodeMonitoring monitoring; // the same
 
@@ -207,13 +224,18 @@ public final class NodeProcess {
 
     /// Starts the node in this process.
     public static NodeAgent start(NodeSetup setup) throws IOException {
-        return new NodeProcess(setup, Optional.empty()).start();
+        return start(setup, _ -> List.of());
+    }
+
+    /// Starts the node in this process with further features, which start after the node's own.
+    public static NodeAgent start(NodeSetup setup, Function<LocalNode, List<Feature>> more) throws IOException {
+        return new NodeProcess(setup, Optional.empty()).start(more);
     }
 
     /// With what a process has one of.
     private NodeAgent startAsProcess() throws IOException {
         clock.resume();
-        NodeAgent started = start();
+        NodeAgent started = start(_ -> List.of());
         clock.start(started.links()::standing);
         certificates.start(listen());
         monitoring.start();
@@ -221,7 +243,7 @@ public final class NodeProcess {
         return started;
     }
 
-    private NodeAgent start() throws IOException {
+    private NodeAgent start(Function<LocalNode, List<Feature>> more) throws IOException {
         Path tls = setup.tls();
         Path own = setup.folder();
         Renewal.beforeStart(tls, setup.authority());
@@ -238,55 +260,46 @@ public final class NodeProcess {
         TlsIdentity shown = TlsIdentity.in(tls);
         SpoolSpace spools = new SpoolSpace(own.resolve("spool"), SpoolSpace.Limits.DEFAULT);
         scanners = new ContentScanners(cluster, quarantines::of, spools, own.resolve("spool"));
-        MailServices mail = new MailServices(
-                listen(),
-                setup.loginInClear(),
-                shown,
-                directory,
-                mailLogins(directory, access),
-                imports.logins(),
-                this::image,
-                this::quota,
-                access,
-                own.resolve("fulltext"),
-                incoming.checks(spools),
-                outgoing,
-                scanners,
-                stores);
+        LoginGuard guard = mailLogins(directory, access);
+        AddressBook book = new NodeAddressBook(directory, guard);
+        IncomingChecks checks = incoming.checks(spools);
+        ClientAccess clients = protocols(access, shown, directory, guard, imports.logins());
+        smtp = features.add(
+                new SmtpType(clients, access::smtp, book, this::quota, checks, outgoing, scanners::forDelivery));
         DkimKeys keys = new DkimKeys(own.resolve("dkim"));
         SigningKeys signing = new SigningKeys(cluster, secrets, keys);
-        TransportType transport = new TransportType(
-                mail.addresses(), directory.redirects(), ways(mail), way, signing, egress, quarantines);
+        TransportType transport =
+                new TransportType(book, directory.redirects(), ways(), way, signing, egress, quarantines);
         transports.complete(transport);
-        addresses.complete(mail.addresses());
+        addresses.complete(book);
         PeerIdentity identity = PeerIdentity.load(tls);
-        Pop3Type pop3 = new Pop3Type(setup.name(), mail, this::image);
         NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress.dialer(), scanners);
-        List<SessionType> protocols = protocols(mail, pop3, feeds);
-        WebType web = web(mail);
-        services(directory, mail, protocols, transport);
+        features.add(new NewsType(node, clients, book, stores, feeds));
+        WebType web = web(clients);
+        services(directory, guard, transport);
         services.register(DkimKeys.KIND, LinkServices::nodesAndOperators, keys);
         incoming.register(services);
         services.register(HostPermits.KIND, LinkServices::nodes, egress.permits());
         services.register(Secrets.KIND, LinkServices::nodesAndOperators, secrets);
+        more.apply(node).forEach(features::add);
         features.offerCalls(services);
-        NodeAgent started = NodeAgent.start(settings(identity, services), types(mail, protocols, web, transport));
+        NodeAgent started = NodeAgent.start(settings(identity, services), types(web, transport));
         agent.complete(started);
         Audit audit = AuditService.start(own, started, services);
         started.beforeLeaving(transport::beforeMove);
         secrets.start();
-        startOperatorServices(services, started, mail);
-        imports.start(services, mail, pop3);
+        startOperatorServices(services, started);
+        imports.start(services, () -> Stream.concat(imap.sessions(), pop3.sessions()));
         new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
         providers.start(services);
-        startScanning(services, mail);
+        startScanning(services, book);
         new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
         certificates.register(services, identity);
         var alerting = AlertChannels.orDirect(egress.dialer());
-        var direct = new DirectMail(
-                () -> image().directory(), directory.redirects(), ways(mail), way, alerting, signing::of);
-        monitor(services, mail, protocols, feeds, new AlertChannels(started, secrets, direct));
+        var direct =
+                new DirectMail(() -> image().directory(), directory.redirects(), ways(), way, alerting, signing::of);
+        monitor(services, checks, feeds, new AlertChannels(started, secrets, direct));
         serveHttp(services, identity, web, node -> new NodeAccess(node, started, audit, directory, secrets, access));
         features.start();
         keys.learnFrom(() -> started.links().standing());
@@ -294,25 +307,49 @@ public final class NodeProcess {
         return started;
     }
 
-    private WebType web(MailServices mail) {
-        WebSending sending = new WebSending(mail, ways(mail), this::image);
+    private WebType web(ClientAccess clients) {
+        WebSending sending = new WebSending(smtp, ways(), this::image);
         scheduler.complete(CalendarCluster.scheduler(stores, this::image, sending));
-        WebType web = new WebType(setup, mail, sending, this::quota, this::image, stores, scheduler.join());
+        WebType web = new WebType(setup, clients, imap, sending, this::quota, this::image, stores, scheduler.join());
         web.serveOtherServers();
         return web;
     }
 
-    private void startScanning(LinkServices services, MailServices mail) {
+    private void startScanning(LinkServices services, AddressBook book) {
         Path own = setup.folder();
-        quarantines.start(services, mail.addresses(), scanners, own.resolve("notices"));
+        quarantines.start(services, book, scanners, own.resolve("notices"));
         new SpamLearning(setup.name(), agent.join()).start(services, own.resolve("spool"));
     }
 
-    private List<SessionType> protocols(MailServices mail, Pop3Type pop3, NodeFeeds feeds) {
-        return List.of(
-                pop3,
-                new ManageSieveType(setup.name(), mail, this::image),
-                new NewsType(setup.name(), mail, feeds, this::image));
+    private ClientAccess protocols(
+            AccessFile access, TlsIdentity shown, Directory directory, LoginGuard guard, RemoteLogins remote) {
+        ImapSettings usual = new ImapSettings(
+                        setup.name(),
+                        setup.loginInClear(),
+                        ImapLimits.DEFAULT,
+                        this::quota,
+                        Sharing.UNCHECKED,
+                        new LoginThrottle(access.logins(), System::nanoTime),
+                        access.imap().sasl(access.sasl(new CurrentOffer(this::image))))
+                .capabilities(access.offered());
+        UnaryOperator<MailStore> learning = store -> new JunkMoves(store, () -> SpamLearning.enabled(image()));
+        ClientAccess clients = new ClientAccess(
+                listen(),
+                shown,
+                access.listener(),
+                usual.rules(),
+                guard,
+                context -> new MailboxLogin(context, directory, guard, this::image, remote, learning));
+        imap = features.add(new ImapType(node, clients, usual, directory, stores));
+        pop3 = features.add(new Pop3Type(node, clients));
+        features.add(new ManageSieveType(node, clients));
+        return clients;
+    }
+
+    private List<SessionServer.Listed> sessions() {
+        return features.ofType(SessionType.class).stream()
+                .flatMap(SessionType::sessions)
+                .toList();
     }
 
     private LoginGuard mailLogins(Directory directory, AccessFile access) {
@@ -320,12 +357,12 @@ public final class NodeProcess {
                 directory.withAppPasswords(() -> image().registry()), access.logins(), System::nanoTime, this::tell);
     }
 
-    private void startOperatorServices(LinkServices services, NodeAgent started, MailServices mail) throws IOException {
+    private void startOperatorServices(LinkServices services, NodeAgent started) throws IOException {
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(setup.folder(), started));
         NodeServers.start(stores, started, services);
         services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started, stores));
         services.register(ScriptService.KIND, LinkServices::nodesAndFullOperators, new ScriptService(started));
-        new ComplianceService(started, mail).start(services);
+        new ComplianceService(started, imap).start(services);
         new NodeMoves(started).start(services);
     }
 
@@ -338,36 +375,22 @@ public final class NodeProcess {
         new NodeHttp(node, started, monitoring.monitor()).register(services, web);
     }
 
-    private void monitor(
-            LinkServices services,
-            MailServices mail,
-            List<SessionType> protocols,
-            NodeFeeds feeds,
-            AlertChannels channels) {
+    private void monitor(LinkServices services, IncomingChecks checks, NodeFeeds feeds, AlertChannels channels) {
         Readings readings = new Readings(
-                setup.name(),
-                agent.join(),
-                quarantines,
-                () -> mail.sessions(protocols).size(),
-                feeds::failing,
-                mail.incoming());
+                setup.name(), agent.join(), quarantines, () -> sessions().size(), feeds::failing, checks);
         monitoring = new NodeMonitoring(setup, agent.join(), readings, certificates, channels);
         monitoring.register(services);
     }
 
-    private List<ResourceType<ServiceContext>> types(
-            MailServices mail, List<SessionType> protocols, WebType web, TransportType transport) {
+    private List<ResourceType<ServiceContext>> types(WebType web, TransportType transport) {
         Path own = setup.folder();
         List<ResourceType<ServiceContext>> types = new ArrayList<>(List.of(
-                mail.imapType(),
                 web,
-                mail.smtpType(),
                 transport,
                 scanners,
                 new SystemAttendant(),
                 new GenericService(own.resolve("log"), own.resolve("run")),
                 new IpAddress()));
-        types.addAll(1, protocols);
         types.addAll(features.resourceTypes());
         return types;
     }
@@ -432,11 +455,11 @@ public final class NodeProcess {
         return cluster.image();
     }
 
-    private Ways ways(MailServices mail) {
+    private Ways ways() {
         return new Ways() {
             @Override
             public Optional<MailStore> here(String virtualServer) {
-                return mail.store(virtualServer, false).map(DeliverService.Served::store);
+                return smtp.store(virtualServer, false).map(DeliverService.Served::store);
             }
 
             @Override
@@ -463,20 +486,19 @@ public final class NodeProcess {
         };
     }
 
-    private void services(
-            Directory directory, MailServices mail, List<SessionType> protocols, TransportType transport) {
-        DirectoryService lookUp = new DirectoryService(directory, mail.guard());
+    private void services(Directory directory, LoginGuard guard, TransportType transport) {
+        DirectoryService lookUp = new DirectoryService(directory, guard);
         services.register(DirectoryService.LOCATE, LinkServices::nodesAndFrontEnds, lookUp);
         services.register(DirectoryService.VERIFY, LinkServices::nodesAndFrontEnds, lookUp);
         services.register(DirectoryService.SALT, LinkServices::nodesAndFrontEnds, lookUp);
         services.register(DirectoryService.SIGNED_IN, LinkServices::nodesAndFrontEnds, lookUp);
-        services.register(LoginSuccess.WORD, LinkServices::nodes, mail.guard());
+        services.register(LoginSuccess.WORD, LinkServices::nodes, guard);
         services.register(DirectoryService.MAY_POST, LinkServices::nodesAndFrontEnds, lookUp);
-        users.start(services, mail.guard());
+        users.start(services, guard);
         trace.offer(services);
         clock.register(services);
         Quotas quotas = this::quota;
-        DeliverService deliver = new DeliverService(name -> mail.store(name, transport.serves(name)), quotas, outgoing);
+        DeliverService deliver = new DeliverService(name -> smtp.store(name, transport.serves(name)), quotas, outgoing);
         services.register(DeliverService.DELIVER, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.ENQUEUE, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.ENQUEUE_BINDING, LinkServices::nodesAndFrontEnds, deliver);
@@ -490,16 +512,13 @@ public final class NodeProcess {
         services.register(
                 SessionsService.KIND,
                 LinkServices::nodesAndOperators,
-                new SessionsService(setup.name(), () -> mail.sessions(protocols)));
+                new SessionsService(setup.name(), () -> sessions()));
         services.register(SameMachine.KIND, LinkServices::nodesAndFrontEnds, SameMachine.service());
-        SessionService imap = new SessionService(new ImapServer(mail.imapSettings(setup.name())), mail::imap);
-        services.register(ImapServer.PROTOCOL.name(), LinkServices::nodesAndFrontEnds, imap);
-        protocols.forEach(protocol -> protocol.register(services));
         services.register(
                 ScanFileService.KIND,
                 LinkServices::nodesAndFullOperators,
-                new ScanFileService(name -> mail.store(name, false)));
-        services.register(UidlService.KIND, LinkServices::nodesAndFullOperators, new UidlService(mail::mailboxes));
+                new ScanFileService(name -> smtp.store(name, false)));
+        services.register(UidlService.KIND, LinkServices::nodesAndFullOperators, new UidlService(imap::mailboxes));
     }
 
     /// Nodes of an earlier release would take a renewed certificate for another one, and refuse the one before.

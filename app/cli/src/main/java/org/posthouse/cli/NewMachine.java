@@ -15,9 +15,7 @@ import org.posthouse.link.Join;
 import org.posthouse.link.JoinToken;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.OwnFolder;
-import org.posthouse.services.protocol.MailServices;
-import org.posthouse.services.protocol.ManageSieveType;
-import org.posthouse.services.protocol.WebType;
+import org.posthouse.services.machine.StandardServer;
 import org.posthouse.services.text.HostNames;
 import org.posthouse.wire.TlsIdentity;
 
@@ -37,10 +35,10 @@ record NewMachine(Machine machine, Admitting.NodeClaims node) {
                 cluster,
                 List.of(new PlannedNode(name, node.address(), node.replicationPort(), node.linkPort(), "")),
                 virtualServers.stream()
-                        .map(server ->
-                                MailServices.planned(server, first, Optional.empty(), new TreeMap<>(), new TreeMap<>()))
-                        .map(WebType::addedTo)
-                        .map(ManageSieveType::addedTo)
+                        .map(server -> StandardServer.planned(
+                                server, first, Optional.empty(), new TreeMap<>(), new TreeMap<>()))
+                        .map(StandardServer::withWeb)
+                        .map(StandardServer::withSieve)
                         .toList(),
                 domains);
     }

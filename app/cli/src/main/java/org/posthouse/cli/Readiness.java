@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.NewsOffer;
 import org.posthouse.cluster.Pop3Offer;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.SieveOffer;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
@@ -29,7 +30,6 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.DetachedProcesses;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.machine.SampleCluster.ClientPorts;
-import org.posthouse.services.protocol.MailServices;
 import org.posthouse.services.text.TextTable;
 
 /// Waits until a sample cluster's mail can be sent and read at every address that the table names, and prints that
@@ -201,8 +201,8 @@ final class Readiness {
                     .asText());
             table.row(
                     server.name(),
-                    address(host, GroupPlan.port(server, type, MailServices.PORT)),
-                    address(host, GroupPlan.port(server, type, MailServices.TLS_PORT)));
+                    address(host, GroupPlan.port(server, type, ServicePorts.PORT)),
+                    address(host, GroupPlan.port(server, type, ServicePorts.TLS_PORT)));
         }
         return having.isEmpty() ? "" : table + "\n";
     }

@@ -30,7 +30,7 @@ import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.OutsideServer;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.services.protocol.MailServices;
+import org.posthouse.services.machine.StandardServer;
 import org.posthouse.services.text.HostNames;
 import org.posthouse.wire.Rush;
 import org.slf4j.Logger;
@@ -124,7 +124,7 @@ final class ServerCommand extends OperatorCommand {
         try {
             server.create(
                     new OutsideServer.Settings(UUID.randomUUID(), name, replicationPort, linkPort),
-                    MailServices.planned(
+                    StandardServer.planned(
                             name,
                             HostNames.ascii(domains.getFirst()),
                             Optional.of(ports),

@@ -18,6 +18,7 @@ import org.posthouse.backup.storage.Target;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.RestoreCommand;
 import org.posthouse.operations.Declaration;
@@ -26,9 +27,9 @@ import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.store.BackupOptions;
 import org.posthouse.operations.store.BucketOptions;
 import org.posthouse.operations.store.RestoreOperations;
-import org.posthouse.services.protocol.MailServices;
 import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.Since;
+import org.posthouse.smtp.SmtpType;
 import org.posthouse.wire.LogText;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -118,7 +119,7 @@ final class SetupRestore {
             throw new IOException("this restore point has no domain or no virtual server; choose another with --at");
         }
         VirtualServer server = saved.virtualServers().firstEntry().getValue();
-        String postmasterDomain = properties(server, "smtp").get(MailServices.POSTMASTER_DOMAIN);
+        String postmasterDomain = properties(server, "smtp").get(SmtpType.POSTMASTER_DOMAIN);
         String domain = saved.directory().domains().keySet().stream()
                 .filter(each -> HostNames.ascii(each).equals(postmasterDomain))
                 .findFirst()
@@ -146,7 +147,7 @@ final class SetupRestore {
         server.resources().values().stream()
                 .filter(each -> each.type().equals(type) && RestoreCommand.portable(each))
                 .forEach(each -> properties.putAll(each.properties()));
-        properties.keySet().removeAll(MailServices.PORTS);
+        properties.keySet().removeAll(ServicePorts.PORTS);
         return properties;
     }
 

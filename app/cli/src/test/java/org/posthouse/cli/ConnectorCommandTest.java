@@ -23,7 +23,7 @@ import org.posthouse.cluster.flow.MailFlow;
 import org.posthouse.operations.Declaration;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.flow.ConnectorOperations;
-import org.posthouse.services.protocol.MailServices;
+import org.posthouse.services.machine.StandardServer;
 import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.Reports;
 import picocli.CommandLine;
@@ -34,7 +34,7 @@ class ConnectorCommandTest {
                     "1",
                     "test",
                     List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 800, 801, "")),
-                    List.of(MailServices.planned(
+                    List.of(StandardServer.planned(
                             "vs1", "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>())),
                     List.of("example.org"))
             .image(0);

@@ -29,7 +29,7 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.SampleCluster;
 import org.posthouse.services.machine.SampleCluster.ClientPorts;
-import org.posthouse.services.protocol.MailServices;
+import org.posthouse.services.machine.StandardServer;
 import org.posthouse.services.text.TextTable;
 import picocli.CommandLine;
 
@@ -131,14 +131,15 @@ class SampleClusterTest {
     @Test
     void aVirtualServerIsTheClassicTree() {
         SortedMap<String, String> address = new TreeMap<>(Map.of("address", "192.0.2.7/24", "interface", "eth0"));
-        assertThat(tree(MailServices.planned("vs1", "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>())))
+        assertThat(tree(StandardServer.planned(
+                        "vs1", "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>())))
                 .isEqualTo(Map.of(
                         "storage", List.of(),
                         "attendant", List.of("storage"),
                         "imap", List.of("attendant"),
                         "smtp", List.of("attendant"),
                         "transport", List.of("attendant")));
-        assertThat(tree(MailServices.planned("vs1", "example.org", Optional.empty(), address, new TreeMap<>())))
+        assertThat(tree(StandardServer.planned("vs1", "example.org", Optional.empty(), address, new TreeMap<>())))
                 .containsEntry("address", List.of())
                 .containsEntry("attendant", List.of("storage", "address"));
     }

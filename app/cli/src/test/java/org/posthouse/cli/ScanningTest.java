@@ -30,7 +30,7 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.health.Troubles;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.services.protocol.MailServices;
+import org.posthouse.services.machine.StandardServer;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
 import org.posthouse.testkit.FreePorts;
@@ -80,7 +80,7 @@ class ScanningTest {
             Typed.noteProcess(cluster);
             var _ = control.submit(new Command.SetGroupProperty("vs1", "room", "stack 2"));
             var planned =
-                    MailServices.planned("vs2", "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>());
+                    StandardServer.planned("vs2", "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>());
             var _ = control.submit(new Command.CreateGroup(
                     planned,
                     control.image().virtualServers().get("vs1").policy().room(),

@@ -63,7 +63,7 @@ import org.posthouse.services.flow.DkimKeys;
 import org.posthouse.services.flow.QueueService;
 import org.posthouse.services.flow.TraceService;
 import org.posthouse.services.machine.Machine;
-import org.posthouse.services.protocol.MailboxLogin;
+import org.posthouse.session.MailboxLogin;
 import org.posthouse.session.TicketRule;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ImapClient;

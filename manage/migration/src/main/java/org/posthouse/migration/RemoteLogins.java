@@ -22,6 +22,7 @@ import org.posthouse.login.SaslPrep;
 import org.posthouse.login.Secret;
 import org.posthouse.migration.ImportAccount.Stage;
 import org.posthouse.session.Login;
+import org.posthouse.session.OldServerLogins;
 import org.posthouse.session.Upstream;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.SocketDeadline;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /// Log-ins of users who are at an old server. That checks the password; the right one is hashed for the time after the
 /// move, and kept sealed where the move needs it.
-public final class RemoteLogins implements ExternalPasswords {
+public final class RemoteLogins implements ExternalPasswords, OldServerLogins {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteLogins.class);
     private static final Duration MOVE_AWAITED = Duration.ofSeconds(30);
     private static final Duration IDLE_MAX = Duration.ofMinutes(40);
@@ -125,7 +126,13 @@ public final class RemoteLogins implements ExternalPasswords {
         }
     }
 
-    /// What becomes of a right log-in; empty if the mailbox is here. One during a move waits for its end.
+    @Override
+    public boolean servedHere(User user) {
+        return ImportAccount.stage(node.image(), user).servedHere();
+    }
+
+    /// A login during a move waits for the move to end.
+    @Override
     public Optional<Login.Outcome> route(User user, String signature, Login.Attempt attempt) {
         long begun = System.nanoTime();
         Stage stage = ImportAccount.stage(node.image(), user);

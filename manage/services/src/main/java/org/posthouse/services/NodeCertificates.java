@@ -27,6 +27,7 @@ import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Outsider;
 import org.posthouse.cluster.ResourceState;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.AcmeCommand;
 import org.posthouse.cluster.change.Reply;
@@ -42,7 +43,6 @@ import org.posthouse.resources.IpAddress;
 import org.posthouse.services.flow.HostDialer;
 import org.posthouse.services.flow.OutgoingWay;
 import org.posthouse.services.machine.NodeSetup;
-import org.posthouse.services.protocol.MailServices;
 import org.posthouse.services.text.Reports;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.Rule;
@@ -118,12 +118,12 @@ public final class NodeCertificates implements Renewer.Cluster, Distributor.Sour
             String host = IpAddress.of(server).stream().findFirst().orElse(listen);
             Map<String, ResourceState> states = agent.owned(server.name()).orElseGet(TreeMap::new);
             for (var resource : server.resources().values()) {
-                for (String property : MailServices.PORTS) {
+                for (String property : ServicePorts.PORTS) {
                     String port = resource.properties().getOrDefault(property, "");
                     if (states.get(resource.name()) == ResourceState.ONLINE && !port.isEmpty()) {
-                        Port service = property.equals(MailServices.SUBMISSION_PORT)
+                        Port service = property.equals(ServicePorts.SUBMISSION_PORT)
                                 ? Port.SUBMISSION
-                                : ClientProtocol.port(resource.type(), property.equals(MailServices.TLS_PORT));
+                                : ClientProtocol.port(resource.type(), property.equals(ServicePorts.TLS_PORT));
                         all.add(new MailPort(
                                 name, service.word(), new InetSocketAddress(host, Integer.parseInt(port))));
                     }

@@ -32,7 +32,7 @@ import org.posthouse.mailauth.DkimKey;
 import org.posthouse.services.Keyring.Purpose;
 import org.posthouse.services.flow.DkimKeys;
 import org.posthouse.services.flow.SigningKeys;
-import org.posthouse.services.protocol.MailServices;
+import org.posthouse.services.machine.StandardServer;
 
 /// Secrets and signing keys on three nodes that share an image and call each other directly.
 public class SecretsTest {
@@ -48,7 +48,7 @@ public class SecretsTest {
         List<FirstPlan.PlannedNode> nodes = Stream.of(1, 2, 3)
                 .map(n -> new FirstPlan.PlannedNode("n" + n, "127.0.0." + n, 800, 801, ""))
                 .toList();
-        var server = MailServices.planned("vs1", DOMAIN, Optional.empty(), new TreeMap<>(), new TreeMap<>());
+        var server = StandardServer.planned("vs1", DOMAIN, Optional.empty(), new TreeMap<>(), new TreeMap<>());
         return new FirstPlan("1", "test", nodes, List.of(server), List.of(DOMAIN)).image(0);
     }
 

@@ -11,6 +11,7 @@ import org.posthouse.admin.ProblemType;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.RoomPolicy;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.SharedStorage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.operations.Arg;
@@ -20,13 +21,11 @@ import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
 import org.posthouse.services.machine.SampleCluster.ClientPorts;
-import org.posthouse.services.protocol.MailServices;
-import org.posthouse.services.protocol.ManageSieveType;
-import org.posthouse.services.protocol.Pop3Type;
-import org.posthouse.services.protocol.WebType;
+import org.posthouse.services.machine.StandardServer;
+import org.posthouse.smtp.SmtpType;
 
 /// What a virtual server consists of that is created in a running cluster: the same as those made with the cluster
-/// ([MailServices#planned]), on ports that no other has.
+/// (`StandardServer`), on ports that no other has.
 public record GroupPlan(
         @Arg(
                 value = "--domain DOMAIN",
@@ -88,8 +87,8 @@ public record GroupPlan(
                 free(taken, "--imap-port", imap, standard.imap()),
                 free(taken, "--imaps-port", imaps, standard.imaps()));
         PlannedServer usual =
-                MailServices.planned(name, domain(image), Optional.of(ports), floatingAddress(), storage());
-        return ManageSieveType.addedTo(WebType.addedTo(Pop3Type.addedTo(usual, image), image), image);
+                StandardServer.planned(name, domain(image), Optional.of(ports), floatingAddress(), storage());
+        return StandardServer.likeTheOthers(usual, image);
     }
 
     private SortedMap<String, String> storage() throws IOException {
@@ -131,7 +130,7 @@ public record GroupPlan(
     private String domain(ClusterImage image) throws IOException {
         return domain.or(() -> image.virtualServers().values().stream()
                         .flatMap(server -> server.resources().values().stream())
-                        .map(resource -> resource.properties().get(MailServices.POSTMASTER_DOMAIN))
+                        .map(resource -> resource.properties().get(SmtpType.POSTMASTER_DOMAIN))
                         .filter(found -> found != null)
                         .findFirst())
                 .or(() -> image.directory().domains().keySet().stream().findFirst())
@@ -142,9 +141,9 @@ public record GroupPlan(
     private static int free(SortedMap<Integer, String> taken, String option, Optional<Integer> asked, int standard)
             throws IOException {
         int port = asked.orElse(standard);
-        if (port < 0 || port > MailServices.PORT_MAX) {
+        if (port < 0 || port > ServicePorts.PORT_MAX) {
             throw Failures.invalid(
-                    option + " is a port from 1 to " + MailServices.PORT_MAX + ", or 0 for none, not " + port);
+                    option + " is a port from 1 to " + ServicePorts.PORT_MAX + ", or 0 for none, not " + port);
         }
         String holder = port == 0 ? null : taken.put(port, option);
         if (holder != null) {
@@ -168,7 +167,7 @@ public record GroupPlan(
             for (VirtualServer.Resource resource : ownAddress
                     ? List.<VirtualServer.Resource>of()
                     : server.resources().values()) {
-                for (String property : MailServices.PORTS) {
+                for (String property : ServicePorts.PORTS) {
                     String port = resource.properties().getOrDefault(property, "");
                     if (port.matches("[1-9]\\d{0,4}")) {
                         taken.put(Integer.parseInt(port), server.name() + "/" + resource.name());
@@ -182,10 +181,10 @@ public record GroupPlan(
     /// On which ports a virtual server is served by its owner; 0 where it is not.
     public static ClientPorts ports(VirtualServer server) {
         return new ClientPorts(
-                port(server, "smtp", MailServices.PORT),
-                port(server, "smtp", MailServices.SUBMISSION_PORT),
-                port(server, "imap", MailServices.PORT),
-                port(server, "imap", MailServices.TLS_PORT));
+                port(server, "smtp", ServicePorts.PORT),
+                port(server, "smtp", ServicePorts.SUBMISSION_PORT),
+                port(server, "imap", ServicePorts.PORT),
+                port(server, "imap", ServicePorts.TLS_PORT));
     }
 
     public static int port(VirtualServer server, String type, String property) {

@@ -10,13 +10,13 @@ import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.NewsOffer;
 import org.posthouse.cluster.Pop3Offer;
 import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.SieveOffer;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.cluster.change.Command.SetGroupProperty;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.resources.IpAddress;
-import org.posthouse.services.protocol.MailServices;
 
 /// A virtual server as the model of another. Its storage, address, ports and outside programs stay its own.
 record ServerTemplate(VirtualServer model) {
@@ -82,7 +82,7 @@ record ServerTemplate(VirtualServer model) {
 
     private SortedMap<String, String> properties(VirtualServer.Resource resource, String name) {
         SortedMap<String, String> properties = new TreeMap<>(resource.properties());
-        properties.keySet().removeAll(MailServices.PORTS);
+        properties.keySet().removeAll(ServicePorts.PORTS);
         properties.replaceAll((property, value) -> NAMING.contains(property) && value.startsWith(model.name() + ".")
                 ? name + value.substring(model.name().length())
                 : value);

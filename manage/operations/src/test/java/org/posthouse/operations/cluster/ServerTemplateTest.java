@@ -12,11 +12,11 @@ import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.FirstPlan.PlannedResource;
 import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.services.protocol.MailServices;
+import org.posthouse.services.machine.StandardServer;
 
 class ServerTemplateTest {
     private static PlannedServer usual(String name) {
-        return MailServices.planned(name, "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>());
+        return StandardServer.planned(name, "example.org", Optional.empty(), new TreeMap<>(), new TreeMap<>());
     }
 
     private static VirtualServer created(PlannedServer plan) {

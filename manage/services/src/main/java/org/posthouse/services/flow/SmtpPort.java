@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.StatusReport;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.services.protocol.MailServices;
 import org.posthouse.services.text.HostNames;
 import org.posthouse.transport.PortInspection;
 
@@ -48,11 +48,11 @@ record SmtpPort(String owner, boolean receiving, PortInspection.Port port) {
     }
 
     private static List<SmtpPort> own(String server, Map<String, String> properties, String listen) {
-        return Stream.of(MailServices.PORT, MailServices.SUBMISSION_PORT)
+        return Stream.of(ServicePorts.PORT, ServicePorts.SUBMISSION_PORT)
                 .filter(property -> !properties.getOrDefault(property, "").isEmpty())
                 .map(property -> of(
                         server,
-                        property.equals(MailServices.PORT) ? "smtp" : "submission",
+                        property.equals(ServicePorts.PORT) ? "smtp" : "submission",
                         new InetSocketAddress(listen, Integer.parseInt(properties.get(property)))))
                 .toList();
     }

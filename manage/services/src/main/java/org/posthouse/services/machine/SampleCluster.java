@@ -17,10 +17,6 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.FirstPlan.PlannedNode;
 import org.posthouse.replication.Durable;
-import org.posthouse.services.protocol.MailServices;
-import org.posthouse.services.protocol.ManageSieveType;
-import org.posthouse.services.protocol.NewsType;
-import org.posthouse.services.protocol.WebType;
 
 /// A sample cluster: all nodes and front ends on this machine, each a process with a loopback address of its own.
 /// Kept in `DIR/cluster.json`; everything else about its layout follows from these few numbers.
@@ -246,11 +242,11 @@ public record SampleCluster(
                                 new PlannedNode(node, nodeAddress(node), raftPort(), linkPort(), "", witness(node)))
                         .toList(),
                 virtualServerNames().stream()
-                        .map(server -> MailServices.planned(
+                        .map(server -> StandardServer.planned(
                                 server, DOMAIN, Optional.of(ports(server)), new TreeMap<>(), new TreeMap<>()))
-                        .map(server -> NewsType.addedTo(server, this))
-                        .map(WebType::addedTo)
-                        .map(ManageSieveType::addedTo)
+                        .map(server -> StandardServer.withNews(server, this))
+                        .map(StandardServer::withWeb)
+                        .map(StandardServer::withSieve)
                         .toList(),
                 List.of(DOMAIN));
     }

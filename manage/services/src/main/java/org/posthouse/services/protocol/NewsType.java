@@ -2,32 +2,34 @@ package org.posthouse.services.protocol;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClientProtocol;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.NewsOffer;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.Setting;
+import org.posthouse.delivery.AddressBook;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Offer;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.nntp.Intake;
 import org.posthouse.nntp.NewsServer;
 import org.posthouse.nntp.OtherServers;
 import org.posthouse.nntp.Overviews;
-import org.posthouse.services.machine.SampleCluster;
+import org.posthouse.session.ClientAccess;
 import org.posthouse.session.Login;
+import org.posthouse.session.SessionType;
 import org.posthouse.session.TicketRule;
+import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
 import org.posthouse.wire.TrustedClock;
 
 /// The resource type `news`.
 public final class NewsType extends SessionType {
     /// It has no default: whatever that followed could change, and the Message-IDs that were made of it would too.
-    static final String PATH_NAME = "path-name";
+    public static final String PATH_NAME = "path-name";
 
     private static final List<Setting<?>> PROPERTIES = List.of(
             Setting.ofResource(
@@ -35,67 +37,57 @@ public final class NewsType extends SessionType {
                     "its name among news servers, in Path, Xref and Message-IDs, such as news.example.org",
                     "",
                     "[A-Za-z0-9][A-Za-z0-9.-]{0,127}"),
-            MailServices.port(MailServices.PORT, "a port to listen on, with STARTTLS; none to serve front ends only"),
-            MailServices.port(MailServices.TLS_PORT, "a port to listen on in TLS from the first byte"),
+            ServicePorts.setting(
+                    ServicePorts.PORT, "a port to listen on, with STARTTLS; none to serve front ends only"),
+            ServicePorts.setting(ServicePorts.TLS_PORT, "a port to listen on in TLS from the first byte"),
             NodeFeeds.CUT_OFF,
             NodeFeeds.USER_CANCELS);
 
     private final Overviews overviews = new Overviews(Runtime.getRuntime().maxMemory() / 8);
-    private final String node;
     private final NodeFeeds feeds;
-    private final Supplier<ClusterImage> image;
+    private final AddressBook addresses;
+    private final ClusterStores stores;
 
-    public NewsType(String node, MailServices mail, NodeFeeds feeds, Supplier<ClusterImage> image) {
+    public NewsType(LocalNode node, ClientAccess access, AddressBook addresses, ClusterStores stores, NodeFeeds feeds) {
         super(
+                node,
+                access,
                 ClientProtocol.NNTP,
                 "Public folders as newsgroups, on ports of its own and for what front ends bring.",
-                PROPERTIES,
-                mail,
-                image);
-        this.node = node;
+                PROPERTIES);
         this.feeds = feeds;
-        this.image = image;
-    }
-
-    /// A virtual server of a sample cluster, with news.
-    public static PlannedServer addedTo(PlannedServer server, SampleCluster sample) {
-        Map<String, String> properties = Map.of(
-                PATH_NAME,
-                server.name() + "." + SampleCluster.DOMAIN,
-                MailServices.PORT,
-                Integer.toString(sample.newsPort(server.name(), false)),
-                MailServices.TLS_PORT,
-                Integer.toString(sample.newsPort(server.name(), true)));
-        return MailServices.with(server, "news", NewsOffer.TYPE, properties);
+        this.addresses = addresses;
+        this.stores = stores;
+        OtherServers.offer(stores, feeds::online);
     }
 
     @Override
     public Resource open(ServiceContext context) throws IOException {
-        Intake intake = feeds.intake(context, mail.addresses());
+        Intake intake = feeds.intake(context, addresses);
         NewsServer server = new NewsServer(
-                        mail.imapSettings(context.virtualServer()).rules(),
+                        access.rules(context.virtualServer()),
                         context.properties().get(PATH_NAME),
                         intake,
                         overviews,
                         TrustedClock.system().stamps())
-                .across(new OtherServers(new HomeServer(mail.stores(), context.virtualServer()), this::pathName));
-        return new Sessions(context, server, new MovedIn(mail.login(context)), NewsServer::farewell) {
+                .across(new OtherServers(new HomeServer(stores, context.virtualServer()), this::pathName));
+        return new Sessions(context, server, new MovedIn(access.login(context)), NewsServer::farewell) {
             @Override
-            void serving(boolean now) {
+            protected void serving(boolean now) {
                 feeds.serving(context.virtualServer(), intake, now);
             }
         };
     }
 
     @Override
-    public void register(LinkServices services) {
-        register(services, new NewsServer(mail.imapSettings(node).rules(), _ -> List.of()), NewsServer.NOT_OFFERED);
-        services.register(NodeFeeds.KIND, LinkServices::nodesAndOperators, feeds);
-        OtherServers.offer(mail.stores(), feeds::online);
+    public List<Offer> calls() {
+        return List.of(
+                streams(new NewsServer(access.rules(), _ -> List.of()), Optional.of(NewsServer.NOT_OFFERED)),
+                Offer.streams(NodeFeeds.KIND, LinkServices::nodesAndOperators, feeds));
     }
 
     private Optional<String> pathName(String virtualServer) {
-        return Stream.ofNullable(image.get().virtualServers().get(virtualServer))
+        return Stream.ofNullable(node.image().virtualServers().get(virtualServer))
                 .flatMap(server -> server.resources().values().stream())
                 .filter(resource -> resource.type().equals(NewsOffer.TYPE))
                 .flatMap(resource -> Stream.ofNullable(resource.properties().get(PATH_NAME)))

@@ -49,7 +49,7 @@ public final class TransportType implements ResourceType<ServiceContext> {
                             "who it is to senders, and to other mail servers where no front end sends;"
                                     + " the virtual server's name if not set",
                             "",
-                            MailServices.DOMAIN)));
+                            "|[A-Za-z0-9.-]{1,253}")));
 
     private final AddressBook addresses;
     private final Redirects redirects;

@@ -5,24 +5,25 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.jmap.Sending;
 import org.posthouse.smtp.SenderAddresses;
+import org.posthouse.smtp.SmtpType;
 import org.posthouse.transport.Ways;
 
 /// Lets JMAP send by the SMTP of its virtual server.
 public final class WebSending {
-    private final MailServices mail;
+    private final SmtpType smtp;
     private final Ways ways;
     private final Supplier<ClusterImage> image;
     private final SenderAddresses addresses;
 
-    public WebSending(MailServices mail, Ways ways, Supplier<ClusterImage> image) {
-        this.mail = mail;
+    public WebSending(SmtpType smtp, Ways ways, Supplier<ClusterImage> image) {
+        this.smtp = smtp;
         this.ways = ways;
         this.image = image;
         this.addresses = new SenderAddresses(() -> image.get().directory());
     }
 
     public Sending of(String virtualServer) {
-        return new Sending(addresses::of, () -> mail.submitter(virtualServer, ways::owner), this::profile);
+        return new Sending(addresses::of, () -> smtp.submitter(virtualServer, ways::owner), this::profile);
     }
 
     private Sending.Profile profile(String address) {

@@ -6,20 +6,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
-import org.posthouse.cluster.FirstPlan.PlannedServer;
 import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.ResourceType;
+import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
 import org.posthouse.dav.Dav;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.imap.ImapType;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Sending;
 import org.posthouse.jmap.SizeLimits;
@@ -36,6 +40,7 @@ import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.scheduling.ServerCalls;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.machine.NodeSetup;
+import org.posthouse.session.ClientAccess;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.webmail.JmapService;
 import org.posthouse.webmail.JmapService.Served;
@@ -44,7 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The resource type `web`. It has no port: front ends bring its requests. Its log-ins are those of IMAP.
-public final class WebType extends MailServices.Type implements JmapService.Servers {
+public final class WebType implements ResourceType<ServiceContext>, JmapService.Servers {
     private static final Logger LOG = LoggerFactory.getLogger(WebType.class);
     private static final Duration UPKEEP_EVERY = Duration.ofMinutes(5);
     private static final Duration SWEEP_EVERY = Duration.ofSeconds(2);
@@ -57,10 +62,20 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
             .as("on"::equals)
             .live();
 
+    private static final ResourceTypeFacts FACTS = ResourceTypeFacts.of(
+            WebResource.TYPE,
+            "Webmail, JMAP and DAV, on the HTTPS port of the front ends.",
+            true,
+            false,
+            List.of(OUTSIDE_IMAGES));
+    private static final ScheduledExecutorService REVIEWS = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("review-web").factory());
+
     private final NodeSetup setup;
     private final AtomicBoolean loaded = new AtomicBoolean();
     private final AtomicBoolean warm = new AtomicBoolean();
-    private final MailServices mail;
+    private final ClientAccess access;
+    private final ImapType imap;
     private final WebSending sending;
     private final ToLongFunction<String> quotas;
     private final Supplier<ClusterImage> image;
@@ -74,15 +89,16 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
     /// @param quotas of users, in bytes
     public WebType(
             NodeSetup setup,
-            MailServices mail,
+            ClientAccess access,
+            ImapType imap,
             WebSending sending,
             ToLongFunction<String> quotas,
             Supplier<ClusterImage> image,
             ClusterStores stores,
             CalendarScheduler scheduler) {
-        super(WebResource.TYPE, "Webmail, JMAP and DAV, on the HTTPS port of the front ends.", List.of(OUTSIDE_IMAGES));
         this.setup = setup;
-        this.mail = mail;
+        this.access = access;
+        this.imap = imap;
         this.sending = sending;
         this.quotas = quotas;
         this.image = image;
@@ -93,14 +109,9 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                 () -> image.get().directory(), () -> image.get().settings().get(MailSettings.DIRECTORY_SEARCH));
     }
 
-    /// A virtual server of a new cluster, with web access. The name `web` is left to operators, whose scripts use it.
-    public static PlannedServer addedTo(PlannedServer server) {
-        return MailServices.with(server, "webmail", WebResource.TYPE, Map.of());
-    }
-
-    /// A new one of a running cluster, with web access if another has it.
-    public static PlannedServer addedTo(PlannedServer server, ClusterImage image) {
-        return WebResource.anywhere(image) ? addedTo(server) : server;
+    @Override
+    public ResourceTypeFacts facts() {
+        return FACTS;
     }
 
     public CalendarLinks calendarLinks() {
@@ -184,10 +195,10 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                             .featureLevel());
             writing.blobs().sizes(WebType.this::sizes);
             served = new Served(
-                    mail.login(context),
+                    access.login(context),
                     new Jmap(
                             quotas,
-                            () -> mail.texts(name),
+                            () -> imap.texts(name),
                             writing,
                             EmailIndexes.SHARED,
                             new WebCluster(name, stores, image, colleagues)),
@@ -196,13 +207,13 @@ public final class WebType extends MailServices.Type implements JmapService.Serv
                     () -> context.get(OUTSIDE_IMAGES));
             served.jmap().add(JmapContacts.of(writing.blobs(), image));
             long seconds = UPKEEP_EVERY.toSeconds();
-            upkeep = MailServices.REVIEWS.scheduleWithFixedDelay(
+            upkeep = REVIEWS.scheduleWithFixedDelay(
                     () -> Thread.startVirtualThread(() -> expire(writing)), seconds, seconds, TimeUnit.SECONDS);
             Jmap jmap = served.jmap();
             long millis = SENDING_EVERY.toMillis();
-            ticks = MailServices.REVIEWS.scheduleWithFixedDelay(
+            ticks = REVIEWS.scheduleWithFixedDelay(
                     () -> sendDue(writing.scheduled(), jmap), millis, millis, TimeUnit.MILLISECONDS);
-            sweeps = MailServices.REVIEWS.scheduleWithFixedDelay(
+            sweeps = REVIEWS.scheduleWithFixedDelay(
                     this::sweepOutboxes, 0, SWEEP_EVERY.toMillis(), TimeUnit.MILLISECONDS);
             pusher = Pusher.start(served.jmap(), context.store(), pushGateway, TrustedClock.system());
             online.put(name, served);

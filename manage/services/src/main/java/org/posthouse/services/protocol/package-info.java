@@ -1,2 +1,2 @@
-/// The mail protocols as resource types. Start at [MailServices].
+/// The mail protocols as resource types.
 package org.posthouse.services.protocol;

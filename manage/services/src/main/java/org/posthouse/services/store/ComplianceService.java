@@ -16,6 +16,7 @@ import org.posthouse.compliance.ComplianceHost;
 import org.posthouse.compliance.ComplianceJobs;
 import org.posthouse.compliance.ComplianceRequest;
 import org.posthouse.fulltext.FullText;
+import org.posthouse.imap.ImapType;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
@@ -25,7 +26,6 @@ import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.Repeating;
-import org.posthouse.services.protocol.MailServices;
 import org.posthouse.wire.JsonMappers;
 import org.posthouse.wire.TrustedClock;
 
@@ -39,12 +39,12 @@ public final class ComplianceService implements LinkService {
     private static final int REQUEST_BYTES_MAX = 64 << 10;
 
     private final NodeAgent agent;
-    private final MailServices mail;
+    private final ImapType mail;
     private final Map<String, Owned> owned = new ConcurrentHashMap<>();
 
     private record Owned(MailStore store, Epoch epoch, ComplianceJobs jobs) {}
 
-    public ComplianceService(NodeAgent agent, MailServices mail) {
+    public ComplianceService(NodeAgent agent, ImapType mail) {
         this.agent = agent;
         this.mail = mail;
     }
@@ -123,8 +123,7 @@ public final class ComplianceService implements LinkService {
         }
     }
 
-    private record NodeHost(NodeAgent agent, MailServices mail, String group, MailStore store)
-            implements ComplianceHost {
+    private record NodeHost(NodeAgent agent, ImapType mail, String group, MailStore store) implements ComplianceHost {
         @Override
         public Optional<FullText> texts() {
             return mail.texts(group);

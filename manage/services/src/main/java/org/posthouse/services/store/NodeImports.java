@@ -32,8 +32,6 @@ import org.posthouse.services.AgentCluster;
 import org.posthouse.services.Keyring;
 import org.posthouse.services.Repeating;
 import org.posthouse.services.Secrets;
-import org.posthouse.services.protocol.MailServices;
-import org.posthouse.services.protocol.Pop3Type;
 import org.posthouse.session.SessionServer;
 import org.posthouse.wire.TrustedClock;
 
@@ -68,8 +66,8 @@ public final class NodeImports implements ImportNode, LinkService {
     }
 
     /// Once the agent runs; ends with it.
-    public void start(LinkServices services, MailServices mail, Pop3Type pop3) {
-        sessions = () -> mail.sessions(List.of(pop3)).stream();
+    public void start(LinkServices services, Supplier<Stream<SessionServer.Listed>> mailSessions) {
+        sessions = mailSessions;
         services.register(KIND, LinkServices::nodesAndOperators, this);
         services.register(TransferService.KIND, LinkServices::nodesAndFullOperators, new TransferService(agent.join()));
         services.register(

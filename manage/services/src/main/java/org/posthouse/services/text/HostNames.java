@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.flow.Connector;
 import org.posthouse.dns.OwnNetwork;
 import org.posthouse.mailauth.DomainNames;
-import org.posthouse.services.protocol.MailServices;
 
 /// Domains, hosts and networks as people type or paste them. All throw [IllegalArgumentException] with what is wrong.
 public final class HostNames {
@@ -92,8 +92,8 @@ public final class HostNames {
         String scheme = Objects.requireNonNullElse(parts.group("scheme"), "");
         String named = Objects.requireNonNullElse(parts.group("port"), scheme);
         int port = named.matches("\\d+") ? Integer.parseInt(named) : PORTS.getOrDefault(named, usualPort);
-        if (port < 1 || port > MailServices.PORT_MAX) {
-            throw new IllegalArgumentException("'" + typed + "': a port is between 1 and " + MailServices.PORT_MAX);
+        if (port < 1 || port > ServicePorts.PORT_MAX) {
+            throw new IllegalArgumentException("'" + typed + "': a port is between 1 and " + ServicePorts.PORT_MAX);
         }
         String name =
                 host.contains(":") ? "[" + network(host) + "]" : host.matches("[\\d.]+") ? network(host) : ascii(host);

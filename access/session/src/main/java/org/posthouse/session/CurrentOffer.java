@@ -1,15 +1,15 @@
-package org.posthouse.services.protocol;
+package org.posthouse.session;
 
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.LoginOffer;
 
 /// The [LoginOffer] of a node's image, worked out once for each version and not for each client.
-final class CurrentOffer implements Supplier<LoginOffer> {
+public final class CurrentOffer implements Supplier<LoginOffer> {
     private final Supplier<ClusterImage> image;
     private LoginOffer offer = LoginOffer.STANDARD;
 
-    CurrentOffer(Supplier<ClusterImage> image) {
+    public CurrentOffer(Supplier<ClusterImage> image) {
         this.image = image;
     }
 

@@ -1,4 +1,4 @@
-package org.posthouse.services.protocol;
+package org.posthouse.session;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,20 +18,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.posthouse.cluster.ClientProtocol;
 import org.posthouse.cluster.ResourceType;
+import org.posthouse.cluster.ServicePorts;
+import org.posthouse.feature.ServiceContext;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
-import org.posthouse.wire.TlsIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A service of one virtual server with its doors, each a port.
+/// A service of one virtual server with its ports, here called doors. Without doors it serves only front ends.
 ///
-/// Where the virtual server has no address of its own, the doors are on the node's: bound while the resource is open,
-/// whoever owns the virtual server, and clients are held behind one gate until it is online here. Addresses that move
-/// with the virtual server are on one node at a time: there the doors are bound when the resource comes online, so that
-/// virtual servers with addresses may have the same ports. Without any door it serves front ends.
-abstract class ListeningResource implements ResourceType.Resource {
+/// If the virtual server has no address of its own, the doors are on the node's address. They are bound while the
+/// resource is open, whoever owns the virtual server, and clients wait until it is online here. An address that moves
+/// with the virtual server is bound when the resource comes online, so such servers can have the same ports.
+public abstract class ListeningResource implements ResourceType.Resource {
     static final Duration DISMISS_WITHIN = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(ListeningResource.class);
     private static final int GREETED_WITHIN_MILLIS = 5_000;
@@ -39,7 +41,8 @@ abstract class ListeningResource implements ResourceType.Resource {
 
     private final String name;
     private final String greeting;
-    private final String own;
+    private final ClientAccess access;
+    private final Map<String, String> properties;
     private final Supplier<List<String>> addresses;
     private final ServiceGate gate = ServiceGate.closed();
     private final List<Door> doors = new ArrayList<>();
@@ -48,38 +51,38 @@ abstract class ListeningResource implements ResourceType.Resource {
     private final SortedMap<String, Bound> moving = new TreeMap<>(); // under lock, by address and port
     private boolean online; // under lock
 
-    /// A port, and how it is served.
-    record Door(int port, boolean implicitTls, Listener.Farewell farewell, Listener.Service service) {}
+    private record Door(int port, boolean implicitTls, Listener.Farewell farewell, Listener.Service service) {}
 
     private record Bound(Door door, Listener listener) {}
 
-    /// @param name for logs, e.g. `vs1 imap`
-    /// @param greeting how every door greets in the clear, for the thorough check
-    /// @param own the node's address
-    /// @param addresses that move with the virtual server
-    ListeningResource(String name, String greeting, String own, Supplier<List<String>> addresses) {
-        this.name = name;
-        this.greeting = greeting;
-        this.own = own;
-        this.addresses = addresses;
+    protected ListeningResource(ServiceContext context, ClientProtocol protocol, ClientAccess access) {
+        this.name = context.virtualServer() + " " + protocol.resourceType();
+        this.greeting = protocol.greeting();
+        this.access = access;
+        this.properties = context.properties();
+        this.addresses = context.addresses();
     }
 
-    /// For all doors.
-    abstract TlsIdentity tls();
-
-    /// Of each door.
-    abstract Listener.Limits limits();
-
-    /// Adds one more door; to be called while the resource is made.
+    /// Listens on the port that a property names, if it is set. A subclass calls this from its constructor.
     ///
-    /// @throws IOException if the address cannot be bound; what was bound before is given up
-    final void listen(Door door) throws IOException {
+    /// @throws IOException if the port cannot be bound; the ports bound before are released
+    protected final void listen(String property, Listener.Farewell farewell, Listener.Service service)
+            throws IOException {
+        String port = properties.getOrDefault(property, "");
+        if (port.isEmpty()) {
+            return;
+        }
+        int number = Integer.parseInt(port);
+        if (number > ServicePorts.PORT_MAX) {
+            throw new IOException(property + " is not a port: " + port);
+        }
+        Door door = new Door(number, property.equals(ServicePorts.TLS_PORT), farewell, service);
         doors.add(door);
         if (!addresses.get().isEmpty()) {
             return;
         }
         try {
-            standing.add(open(door, own));
+            standing.add(open(door, access.address()));
         } catch (IOException e) {
             standing.forEach(bound -> bound.listener().close());
             throw e;
@@ -90,8 +93,8 @@ abstract class ListeningResource implements ResourceType.Resource {
         Listener.Plan plan = new Listener.Plan(
                 name,
                 new InetSocketAddress(InetAddress.getByName(address), door.port()),
-                limits(),
-                Optional.of(tls()),
+                access.limits(),
+                Optional.of(access.tls()),
                 door.implicitTls(),
                 gate,
                 door.farewell());
@@ -117,12 +120,12 @@ abstract class ListeningResource implements ResourceType.Resource {
         gate.open();
     }
 
-    /// Told that it begins to serve, or that it does not any more; returns at once.
-    void serving(boolean now) {}
+    /// Tells a subclass that the resource begins or ceases to serve. It must return at once.
+    protected void serving(boolean now) {}
 
-    /// Under the lock.
+    /// Binds the addresses that move with the virtual server. The caller holds the lock.
     ///
-    /// @return false if an address is not on this node, as for a while where the service does not depend on it
+    /// @return false if an address is not on this node yet
     private boolean openMoving() throws IOException {
         boolean all = true;
         for (String address : addresses.get()) {
@@ -220,7 +223,7 @@ abstract class ListeningResource implements ResourceType.Resource {
         return gate.isOpen() && bound().stream().limit(1).allMatch(this::greets);
     }
 
-    /// One in TLS from the first byte says nothing before; that it takes the connection has to do.
+    /// Checks a door's greeting. A door in TLS from the first byte only has to accept the connection.
     private boolean greets(Bound bound) {
         InetSocketAddress at = bound.listener().address();
         try (Socket socket = new Socket()) {

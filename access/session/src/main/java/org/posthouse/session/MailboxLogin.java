@@ -1,8 +1,9 @@
-package org.posthouse.services.protocol;
+package org.posthouse.session;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -11,29 +12,24 @@ import org.posthouse.directory.Directory.LogIn;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.login.ScramSalt;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.migration.ImportAccount;
-import org.posthouse.migration.RemoteLogins;
-import org.posthouse.quarantine.learning.JunkMoves;
-import org.posthouse.services.scanning.SpamLearning;
-import org.posthouse.session.Login;
-import org.posthouse.session.SessionService;
-import org.posthouse.session.TicketRule;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Who is served by IMAP or POP3 of one virtual server on this node, and for how long.
+/// Decides who may use the mailboxes of one virtual server on this node, and for how long.
 ///
-/// @param image as this node has it
+/// @param watched wraps the store of a user who has logged in, for example to learn from moves to Junk
 public record MailboxLogin(
         ServiceContext context,
         Directory directory,
         LoginGuard guard,
         Supplier<ClusterImage> image,
-        RemoteLogins remote)
+        OldServerLogins remote,
+        UnaryOperator<MailStore> watched)
         implements Login {
-    /// After an upgrade. Longer than a front end keeps a session that has no owner.
+    /// How long unsigned tickets are accepted after an upgrade: longer than a front end keeps an ownerless session.
     private static final Duration UNSIGNED_TAKEN_FOR = Duration.ofMinutes(5);
 
     static final Outcome NO_DIRECTORY = new Unavailable("The directory does not answer now, try again");
@@ -72,7 +68,7 @@ public record MailboxLogin(
     }
 
     private boolean worksHere(User user) {
-        return ImportAccount.stage(image.get(), user).servedHere();
+        return remote.servedHere(user);
     }
 
     private Outcome serve(User user, String signature) {
@@ -81,7 +77,7 @@ public record MailboxLogin(
         }
         try {
             context.store().enter();
-            var store = new JunkMoves(context.store().of(user.address()), () -> SpamLearning.enabled(image.get()));
+            var store = watched.apply(context.store().of(user.address()));
             return new Serve(user.address(), store, signature, user.generation());
         } catch (StoreException e) {
             LOG.info("{}: logins unavailable: {}", context.virtualServer(), e.getMessage());

@@ -1,4 +1,4 @@
-package org.posthouse.services.protocol;
+package org.posthouse.imap;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -9,18 +9,14 @@ import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.directory.Directory;
 import org.posthouse.feature.ServiceContext;
-import org.posthouse.imap.ImapServer;
-import org.posthouse.imap.ImapSettings;
-import org.posthouse.imap.Sharing;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.services.store.NodeServers;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
 
 /// Connects the IMAP of this node's virtual servers with the other servers, in both directions.
 final class ImapSharing {
     static final Setting<String> ADMINISTRATORS = Setting.ofResource(
-                    NodeServers.SHARED_ADMINISTRATORS,
+                    "shared-administrators",
                     "addresses, with commas between, of users who make and administer the mailboxes under Shared/",
                     "",
                     "|[^\\s,]+@[^\\s,]+(,[^\\s,]+@[^\\s,]+)*")

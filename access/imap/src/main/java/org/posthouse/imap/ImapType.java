@@ -1,0 +1,158 @@
+package org.posthouse.imap;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.posthouse.cluster.ClientProtocol;
+import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.ServicePorts;
+import org.posthouse.cluster.Setting;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.directory.Directory;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.ServiceContext;
+import org.posthouse.fulltext.FullText;
+import org.posthouse.link.call.Offer;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.session.ClientAccess;
+import org.posthouse.session.SessionType;
+import org.posthouse.sharing.ClusterStores;
+
+/// The resource type `imap`, which also keeps the text index of its virtual server.
+public final class ImapType extends SessionType {
+    private static final Setting<Boolean> FULL_TEXT = Setting.ofResource(
+                    "full-text",
+                    "whether each replica keeps an index of the words in messages, so that searches for text need"
+                            + " not read them (on, off)",
+                    "on",
+                    "on|off")
+            .as("on"::equals)
+            .live();
+
+    private static final Setting<String> CAPABILITIES = Setting.ofResource(
+                    "capabilities",
+                    "what clients are offered beside the usual, with a blank between (UIDONLY), and, with '-'"
+                            + " before it, what they are not (-NOTIFY)",
+                    "",
+                    Capabilities.FORM)
+            .live();
+
+    private static final List<Setting<?>> PROPERTIES = List.of(
+            ServicePorts.setting(
+                    ServicePorts.PORT, "a port to listen on, with STARTTLS; none to serve front ends only"),
+            ServicePorts.setting(ServicePorts.TLS_PORT, "a port to listen on in TLS from the first byte"),
+            ImapSharing.ADMINISTRATORS,
+            FULL_TEXT,
+            CAPABILITIES);
+
+    private final ImapSettings usual;
+    private final ImapSharing sharing;
+    private final Map<String, ImapResource> opened = new ConcurrentHashMap<>();
+
+    /// @param usual the node's settings, from which each virtual server's are derived
+    public ImapType(
+            LocalNode node, ClientAccess access, ImapSettings usual, Directory directory, ClusterStores stores) {
+        super(
+                node,
+                access,
+                ClientProtocol.IMAP,
+                "IMAP for clients, on ports of its own and for what front ends bring.",
+                PROPERTIES);
+        this.usual = usual;
+        this.sharing = new ImapSharing(stores, directory, name -> opened(name).map(resource -> resource.settings));
+    }
+
+    @Override
+    public List<Offer> calls() {
+        return List.of(streams(new ImapServer(usual), Optional.empty()));
+    }
+
+    @Override
+    public Resource open(ServiceContext context) throws IOException {
+        FullText texts = fullText(context);
+        ImapSettings settings = new ImapSettings(
+                        context.virtualServer(),
+                        usual.plainTextLogin(),
+                        usual.limits(),
+                        usual.quota(),
+                        sharing.of(context),
+                        usual.throttle(),
+                        usual.access())
+                .capabilities(usual.capabilities())
+                .fullText(texts);
+        ImapServer server = new ImapServer(settings)
+                .appendBytesMax(() -> node.image().settings().get(MailSettings.MESSAGE_SIZE_MAX))
+                .offering(() -> usual.capabilities().with(context.get(CAPABILITIES)));
+        ImapResource resource = new ImapResource(context, server, settings, texts);
+        opened.put(context.virtualServer(), resource);
+        texts.begin();
+        return resource;
+    }
+
+    /// Returns the mail of a virtual server whose IMAP is online here.
+    public Optional<MailStore> mailboxes(String virtualServer) {
+        return opened(virtualServer).filter(ImapResource::looksAlive).map(resource -> resource.context.store());
+    }
+
+    /// Returns the text index of a virtual server.
+    public Optional<FullText> texts(String virtualServer) {
+        return opened(virtualServer).map(resource -> resource.texts);
+    }
+
+    private Optional<ImapResource> opened(String virtualServer) {
+        return Optional.ofNullable(opened.get(virtualServer));
+    }
+
+    /// Creates the text index of a virtual server, and deletes an old one if the index is switched off.
+    private FullText fullText(ServiceContext context) throws IOException {
+        String name = context.virtualServer();
+        Path folder = node.folder().resolve("fulltext").resolve(name);
+        if (!context.get(FULL_TEXT)) {
+            FullText.delete(folder);
+        }
+        return new FullText(
+                name,
+                folder,
+                context.store(),
+                () -> !context.get(FULL_TEXT) || (mailboxes(name).isEmpty() && replicaRemoved(name)));
+    }
+
+    private boolean replicaRemoved(String name) {
+        VirtualServer server = node.image().virtualServers().get(name);
+        return server != null
+                && server.shared().isEmpty()
+                && !server.replicas().on(node.name())
+                && Files.notExists(node.folder().resolve("store").resolve(name));
+    }
+
+    /// The IMAP service of one virtual server.
+    private final class ImapResource extends Sessions {
+        private final ServiceContext context;
+        private final ImapSettings settings;
+        private final FullText texts;
+
+        ImapResource(ServiceContext context, ImapServer server, ImapSettings settings, FullText texts)
+                throws IOException {
+            super(context, server, access.login(context), ImapServer::farewell);
+            this.context = context;
+            this.settings = settings;
+            this.texts = texts;
+        }
+
+        /// Dismisses nobody: front ends resume their sessions at the next owner.
+        @Override
+        protected void closing() {
+            opened.remove(context.virtualServer(), this);
+        }
+
+        @Override
+        public void close() {
+            super.close();
+            texts.close();
+        }
+    }
+}
