@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.posthouse.login.AccessFile;
 
 /// Which of this server's capabilities are not offered. Some clients switch on whatever they see and then cannot go on
 /// with it; what is withdrawn is left out of CAPABILITY, and ENABLE does not know it.
@@ -14,8 +15,10 @@ public record Capabilities(SortedSet<String> withdrawn) {
     /// Without UIDONLY: the sync servers behind Outlook enable it and go on by sequence numbers.
     public static final Capabilities DEFAULT = new Capabilities(new TreeSet<>(java.util.Set.of("UIDONLY")));
 
-    /// What [#with] takes: no server is one without `IMAP4rev1`.
-    public static final String FORM = "|(?!.*(?i:-IMAP4rev1))-?[A-Za-z0-9=+-]+( -?[A-Za-z0-9=+-]+)*";
+    /// Returns the default with the changes that `access.json` makes.
+    public static Capabilities of(AccessFile file) {
+        return DEFAULT.with(file.capabilities().orElse(""));
+    }
 
     /// With some more offered, or, with `-` before the name, withdrawn.
     ///

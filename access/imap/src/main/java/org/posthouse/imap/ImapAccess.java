@@ -1,6 +1,7 @@
 package org.posthouse.imap;
 
 import java.time.Duration;
+import org.posthouse.login.AccessFile;
 import org.posthouse.login.SaslExchange.Mechanisms;
 
 /// Who may connect how often, and how long a client may take.
@@ -32,6 +33,14 @@ public record ImapAccess(
             1 << 10,
             1_000,
             Duration.ofSeconds(10));
+
+    /// Returns the default with the changes that `access.json` makes.
+    public static ImapAccess of(AccessFile file) {
+        Duration command = file.commandSeconds().map(Duration::ofSeconds).orElse(DEFAULT.commandTime);
+        return DEFAULT.sasl(file.sasl())
+                .connectionsPerUserMax(file.connectionsPerUser().orElse(DEFAULT.connectionsPerUserMax))
+                .times(DEFAULT.loginTime, command, DEFAULT.bytesPerSecondMin);
+    }
 
     /// With other mechanisms.
     public ImapAccess sasl(Mechanisms offered) {

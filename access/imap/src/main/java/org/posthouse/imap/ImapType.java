@@ -17,6 +17,7 @@ import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.link.call.Offer;
+import org.posthouse.login.AccessFile;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.SessionType;
@@ -38,7 +39,7 @@ public final class ImapType extends SessionType {
                     "what clients are offered beside the usual, with a blank between (UIDONLY), and, with '-'"
                             + " before it, what they are not (-NOTIFY)",
                     "",
-                    Capabilities.FORM)
+                    AccessFile.CAPABILITIES_FORM)
             .live();
 
     private static final List<Setting<?>> PROPERTIES = List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.login.AccessFile;
 
 class CapabilitiesTest {
     private static String conversation(Capabilities offered, String... lines) {
@@ -51,6 +52,6 @@ class CapabilitiesTest {
         "-IMAP4rev2, true",
     })
     void form(String words, boolean taken) {
-        assertThat(words.matches(Capabilities.FORM)).isEqualTo(taken);
+        assertThat(words.matches(AccessFile.CAPABILITIES_FORM)).isEqualTo(taken);
     }
 }

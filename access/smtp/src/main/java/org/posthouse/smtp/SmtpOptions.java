@@ -1,6 +1,7 @@
 package org.posthouse.smtp;
 
 import java.time.Duration;
+import org.posthouse.login.AccessFile;
 
 /// What can be set about a [SmtpServer].
 ///
@@ -28,6 +29,11 @@ public record SmtpOptions(
     public static SmtpOptions of(String hostName, String postmasterDomain) {
         Duration fiveMinutes = Duration.ofMinutes(5);
         return new SmtpOptions(hostName, postmasterDomain, 64L << 20, 1_000, fiveMinutes, fiveMinutes, 50, 3, false);
+    }
+
+    /// Returns these options with the limit that `access.json` sets.
+    public SmtpOptions limitedBy(AccessFile file) {
+        return recipientsMax(file.recipients().orElse(recipientsMax));
     }
 
     /// With another limit for recipients.

@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.posthouse.frontend.FrontEnd;
 import org.posthouse.frontend.FrontEndSettings;
+import org.posthouse.imap.Capabilities;
+import org.posthouse.imap.ImapAccess;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.Sharing;
@@ -14,8 +16,8 @@ import org.posthouse.link.ClockKeeper;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
 import org.posthouse.link.TrustService;
+import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginThrottle;
-import org.posthouse.services.AccessFile;
 import org.posthouse.services.FrontEndCertificates;
 import org.posthouse.services.flow.TraceKeeper;
 import org.posthouse.services.health.Readings;
@@ -89,8 +91,9 @@ public final class FrontEndProcess {
                         _ -> 0,
                         Sharing.UNCHECKED,
                         new LoginThrottle(access.logins(), System::nanoTime),
-                        access.imap().sasl(access.sasl(() -> running.join().loginOffer())))
-                .capabilities(access.offered());
+                        ImapAccess.of(access)
+                                .sasl(access.sasl(() -> running.join().loginOffer())))
+                .capabilities(Capabilities.of(access));
         FrontEnd started = FrontEnd.start(
                 FrontEndSettings.of(
                                 setup.name(),
@@ -98,8 +101,9 @@ public final class FrontEndProcess {
                                 setup.listeners(),
                                 TlsIdentity.in(tls),
                                 setup.folder().resolve("spool"),
-                                access.smtp(SmtpOptions.of(setup.hostName(), setup.domain())
-                                        .authInClear(setup.loginInClear())),
+                                SmtpOptions.of(setup.hostName(), setup.domain())
+                                        .authInClear(setup.loginInClear())
+                                        .limitedBy(access),
                                 imap)
                         .clients(access.listener(), access.through()),
                 identity);

@@ -40,6 +40,7 @@ import org.posthouse.delivery.VacationReplies;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.DirectoryService;
+import org.posthouse.directory.KeyFileTokens;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
@@ -47,6 +48,9 @@ import org.posthouse.feature.Feature;
 import org.posthouse.feature.Features;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.feature.secrets.Secrets;
+import org.posthouse.imap.Capabilities;
+import org.posthouse.imap.ImapAccess;
 import org.posthouse.imap.ImapLimits;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.imap.ImapType;
@@ -57,6 +61,7 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.Renewal;
+import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.mailstore.MailStore;
@@ -68,13 +73,11 @@ import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
 import org.posthouse.scheduling.CalendarScheduler;
-import org.posthouse.services.AccessFile;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.AuditService;
 import org.posthouse.services.NodeAccess;
 import org.posthouse.services.NodeCertificates;
 import org.posthouse.services.NodeProviders;
-import org.posthouse.services.Secrets;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.SessionsService;
 import org.posthouse.services.UpgradeService;
@@ -248,26 +251,32 @@ public final class NodeProcess {
         Path own = setup.folder();
         Renewal.beforeStart(tls, setup.authority());
         AccessFile access = AccessFile.ofNode(own);
-        Secrets secrets = new Secrets(own, cluster);
+        Secrets secrets = features.add(new Secrets(node));
         Egress egress = NodeEgress.of(setup, agent);
         OutgoingWay way = new OutgoingWay(setup, this::image, secrets);
         PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
-        NodeProviders providers = new NodeProviders(agent, secrets, hashes, access.tokens(own));
+        NodeProviders providers = new NodeProviders(agent, secrets, hashes, KeyFileTokens.of(access, own));
         NodeImports imports = new NodeImports(agent, secrets, hashes);
         Directory directory = directory(hashes, providers, imports.logins(), redirects(secrets, way, egress));
         IncomingService incoming =
                 new IncomingService(new NodeIncoming(setup.trial(), cluster, transports), TrustedClock.system());
         TlsIdentity shown = TlsIdentity.in(tls);
         SpoolSpace spools = new SpoolSpace(own.resolve("spool"), SpoolSpace.Limits.DEFAULT);
-        scanners = new ContentScanners(cluster, quarantines::of, spools, own.resolve("spool"));
+        scanners = new ContentScanners(node, quarantines::of, spools, own.resolve("spool"));
         LoginGuard guard = mailLogins(directory, access);
         AddressBook book = new NodeAddressBook(directory, guard);
         IncomingChecks checks = incoming.checks(spools);
         ClientAccess clients = protocols(access, shown, directory, guard, imports.logins());
-        smtp = features.add(
-                new SmtpType(clients, access::smtp, book, this::quota, checks, outgoing, scanners::forDelivery));
+        smtp = features.add(new SmtpType(
+                clients,
+                options -> options.limitedBy(access),
+                book,
+                this::quota,
+                checks,
+                outgoing,
+                scanners::forDelivery));
         DkimKeys keys = new DkimKeys(own.resolve("dkim"));
-        SigningKeys signing = new SigningKeys(cluster, secrets, keys);
+        SigningKeys signing = new SigningKeys(node, secrets, keys);
         TransportType transport =
                 new TransportType(book, directory.redirects(), ways(), way, signing, egress, quarantines);
         transports.complete(transport);
@@ -280,14 +289,12 @@ public final class NodeProcess {
         services.register(DkimKeys.KIND, LinkServices::nodesAndOperators, keys);
         incoming.register(services);
         services.register(HostPermits.KIND, LinkServices::nodes, egress.permits());
-        services.register(Secrets.KIND, LinkServices::nodesAndOperators, secrets);
         more.apply(node).forEach(features::add);
         features.offerCalls(services);
         NodeAgent started = NodeAgent.start(settings(identity, services), types(web, transport));
         agent.complete(started);
         Audit audit = AuditService.start(own, started, services);
         started.beforeLeaving(transport::beforeMove);
-        secrets.start();
         startOperatorServices(services, started);
         imports.start(services, () -> Stream.concat(imap.sessions(), pop3.sessions()));
         new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
@@ -330,8 +337,8 @@ public final class NodeProcess {
                         this::quota,
                         Sharing.UNCHECKED,
                         new LoginThrottle(access.logins(), System::nanoTime),
-                        access.imap().sasl(access.sasl(new CurrentOffer(this::image))))
-                .capabilities(access.offered());
+                        ImapAccess.of(access).sasl(access.sasl(new CurrentOffer(this::image))))
+                .capabilities(Capabilities.of(access));
         UnaryOperator<MailStore> learning = store -> new JunkMoves(store, () -> SpamLearning.enabled(image()));
         ClientAccess clients = new ClientAccess(
                 listen(),

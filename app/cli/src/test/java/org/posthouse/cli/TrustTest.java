@@ -44,6 +44,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command.AddUser;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.directory.DirectoryClient;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.frontend.FrontEnd;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkSettings;
@@ -57,7 +58,6 @@ import org.posthouse.login.Secret;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.NodeProviders;
-import org.posthouse.services.Secrets;
 import org.posthouse.services.SessionsService;
 import org.posthouse.services.flow.DkimKeys;
 import org.posthouse.services.flow.QueueService;
@@ -309,7 +309,7 @@ class TrustTest {
                 "image",
                 "status",
                 "evidence",
-                Secrets.KIND,
+                Secrets.CALL.name(),
                 DkimKeys.KIND,
                 TraceService.FIND,
                 "probe",

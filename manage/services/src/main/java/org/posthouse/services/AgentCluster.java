@@ -11,15 +11,13 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 
 /// The cluster as a node's agent has it; empty while that is starting.
-public record AgentCluster(CompletableFuture<NodeAgent> agent) implements Secrets.Cluster {
+public record AgentCluster(CompletableFuture<NodeAgent> agent) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
 
-    @Override
     public ClusterImage image() {
         return agent.isDone() ? agent.join().image() : ClusterImage.EMPTY;
     }
 
-    @Override
     public List<Link> links() {
         return agent.isDone()
                 ? agent.join().links().standing().stream()
@@ -28,7 +26,6 @@ public record AgentCluster(CompletableFuture<NodeAgent> agent) implements Secret
                 : List.of();
     }
 
-    @Override
     public ClusterImage after(Command command) throws IOException {
         if (!agent.isDone()) {
             throw new IOException("the node is still starting");

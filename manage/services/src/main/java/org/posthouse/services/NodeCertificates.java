@@ -33,6 +33,8 @@ import org.posthouse.cluster.change.AcmeCommand;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;

@@ -32,6 +32,8 @@ import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderCluster;
 import org.posthouse.directory.TokenVerifier;
 import org.posthouse.directory.WrongPasswords;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
+import org.posthouse.login.AccessFile;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +25,23 @@ public final class KeyFileTokens implements TokenVerifier {
         this.expected = expected;
         this.clock = clock;
         last = JwtVerifier.load(file, expected, clock);
+    }
+
+    /// Returns the verifier that a node's `access.json` describes.
+    ///
+    /// @param folder where that file is
+    public static TokenVerifier of(AccessFile access, Path folder) throws IOException {
+        if (access.oauth().isEmpty()) {
+            return TokenVerifier.NONE;
+        }
+        AccessFile.OAuth oauth = access.oauth().get();
+        String keys =
+                oauth.keys().orElseThrow(() -> new IOException(folder.resolve(AccessFile.NAME) + ": oauth needs keys"));
+        var claim = new AddressClaim(
+                oauth.userClaim().orElse("email"), oauth.acceptUnverified().orElse(false), Set.of());
+        var expected = new JwtVerifier.Expected(oauth.issuer(), oauth.audience(), claim);
+        return new KeyFileTokens(
+                folder.resolve(keys), expected, TrustedClock.system().stamps());
     }
 
     @Override

@@ -40,6 +40,12 @@ public interface LocalNode {
     /// @throws IOException if no coordinator answered; the command may have been carried out
     Reply submit(Command command, Duration within) throws IOException;
 
+    /// Submits a command and returns the image after it, whether it was carried out or refused.
+    default ClusterImage imageAfter(Command command, Duration within) throws IOException {
+        Reply _ = submit(command, within);
+        return newestImage(within);
+    }
+
     /// Whether this node is the coordinator.
     boolean coordinates();
 

@@ -5,6 +5,7 @@ import static org.posthouse.admin.Operation.Kind.UPLOAD;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,11 +13,11 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.directory.LdapSyntax;
 import org.posthouse.directory.ProviderTls;
+import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Prompts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.Keyring;
 
 /// What `ldap set` is told. What it is not told stays as it is.
 record LdapOptions(
@@ -130,7 +131,9 @@ record LdapOptions(
                 placements,
                 seconds,
                 days,
-                set.isPresent() ? old.cacheSecret() : control.seal(Keyring.Purpose.LDAP, Keyring.newKey()));
+                set.isPresent()
+                        ? old.cacheSecret()
+                        : control.seal(Keyring.Purpose.LDAP, Keyring.newKey(new SecureRandom())));
     }
 
     private String forwardAttribute(ClusterImage image, LdapSource.Search old) {

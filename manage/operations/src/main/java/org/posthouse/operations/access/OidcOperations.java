@@ -20,6 +20,7 @@ import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.directory.JwtVerifier;
+import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -31,7 +32,6 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.ProviderClient;
-import org.posthouse.services.Keyring;
 import org.posthouse.services.NodeProviders;
 
 @Topic(name = "oidc", help = "Configure logins with OpenID Connect (OAUTHBEARER, XOAUTH2, webmail).")

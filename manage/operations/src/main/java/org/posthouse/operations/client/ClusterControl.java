@@ -31,6 +31,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
@@ -39,9 +41,7 @@ import org.posthouse.link.Links;
 import org.posthouse.link.PeerIdentity;
 import org.posthouse.link.RemoteException;
 import org.posthouse.link.Renewal;
-import org.posthouse.services.Keyring;
 import org.posthouse.services.RemoteCall;
-import org.posthouse.services.Secrets;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.machine.Installation;
 import org.posthouse.services.machine.Machine;
@@ -546,6 +546,6 @@ public final class ClusterControl implements AutoCloseable {
 
     /// Has a node encrypt a secret for the image.
     public String seal(Keyring.Purpose purpose, String secret) throws IOException {
-        return call(node -> Secrets.seal(node, purpose, secret));
+        return call(node -> Secrets.CALL.ask(node, Secrets.Request.seal(purpose, secret)));
     }
 }

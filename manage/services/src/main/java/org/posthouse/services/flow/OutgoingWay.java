@@ -16,7 +16,7 @@ import org.posthouse.cluster.flow.Connector;
 import org.posthouse.cluster.flow.OutgoingMail;
 import org.posthouse.directory.OAuthClient;
 import org.posthouse.directory.OAuthCredentials;
-import org.posthouse.services.Secrets;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.transport.WayOut;
 import org.posthouse.wire.TrustedClock;

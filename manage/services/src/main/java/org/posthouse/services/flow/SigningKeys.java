@@ -15,9 +15,10 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.MailFlowCommand;
 import org.posthouse.cluster.flow.DomainKeys;
 import org.posthouse.cluster.flow.MailFlow;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.mailauth.DkimKey;
-import org.posthouse.services.Keyring;
-import org.posthouse.services.Secrets;
 import org.posthouse.services.text.HostNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class SigningKeys {
     private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
+    private static final Duration COORDINATOR_WITHIN = Duration.ofSeconds(5);
 
-    private final Secrets.Cluster cluster;
+    private final LocalNode node;
     private final Secrets secrets;
     private final DkimKeys files;
     private final Map<DomainKeys.Key, DkimKey> opened = new ConcurrentHashMap<>();
@@ -40,8 +42,8 @@ public final class SigningKeys {
         String seal(String key) throws IOException;
     }
 
-    public SigningKeys(Secrets.Cluster cluster, Secrets secrets, DkimKeys files) {
-        this.cluster = cluster;
+    public SigningKeys(LocalNode node, Secrets secrets, DkimKeys files) {
+        this.node = node;
         this.secrets = secrets;
         this.files = files;
     }
@@ -68,11 +70,11 @@ public final class SigningKeys {
 
     /// Those of a domain in ASCII, RSA first; none if it is not ours, or its mail cannot be signed now.
     public List<DkimKey> of(String domain) {
-        if (HostNames.own(cluster.image(), domain).isEmpty() || resting(domain)) {
+        if (HostNames.own(node.image(), domain).isEmpty() || resting(domain)) {
             return List.of();
         }
         try {
-            ClusterImage image = lacksKeys(domain) ? makeFirst(domain) : cluster.image();
+            ClusterImage image = lacksKeys(domain) ? makeFirst(domain) : node.image();
             DomainKeys keys = image.mailFlow().keys(domain);
             Optional<DkimKey> inFile =
                     files.key(domain).filter(key -> !keys.selectors().contains(key.selector()));
@@ -101,7 +103,7 @@ public final class SigningKeys {
     }
 
     private boolean lacksKeys(String domain) {
-        ClusterImage image = cluster.image();
+        ClusterImage image = node.image();
         return image.featureLevel() >= MailFlow.LEVEL
                 && !image.mailFlow().keys().containsKey(domain)
                 && files.key(domain).isEmpty();
@@ -109,14 +111,16 @@ public final class SigningKeys {
 
     private synchronized ClusterImage makeFirst(String domain) throws IOException {
         if (lacksKeys(domain) && !resting(domain)) {
-            cluster.links().forEach(files::learn); // a node that has just joined has no files yet
+            node.peers().forEach(files::learn); // a node that has just joined has no files yet
             if (lacksKeys(domain)) {
                 List<DomainKeys.Key> keys = make(domain, List.of(), key -> secrets.seal(Keyring.Purpose.DKIM, key));
-                return cluster.after(new MailFlowCommand.SetDomainKeys(
-                        domain, DomainKeys.NONE, DomainKeys.NONE.signingWith(keys, List.of())));
+                return node.imageAfter(
+                        new MailFlowCommand.SetDomainKeys(
+                                domain, DomainKeys.NONE, DomainKeys.NONE.signingWith(keys, List.of())),
+                        COORDINATOR_WITHIN);
             }
         }
-        return cluster.image();
+        return node.image();
     }
 
     private DkimKey open(String domain, DomainKeys.Key key) throws IOException {

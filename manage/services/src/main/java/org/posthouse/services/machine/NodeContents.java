@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.mailstore.copy.StoreContents;
 import org.posthouse.replication.GroupContents;
 import org.posthouse.replication.SharedFolder;
-import org.posthouse.services.Keyring;
 import org.posthouse.services.flow.OutgoingWay;
 
 /// What the next epoch takes of a node's folder: who the node is, its virtual servers' indexes and bodies, and then its

@@ -18,6 +18,7 @@ import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.delivery.ScanPolicies;
 import org.posthouse.delivery.ServerScanner;
 import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -25,7 +26,6 @@ import org.posthouse.quarantine.Quarantine;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.Scanner;
 import org.posthouse.scan.WatchedEngine;
-import org.posthouse.services.Secrets;
 
 /// The resource type `content-scanner`, and what each virtual server scans with on this node. The image says which
 /// engines there are, not what happens to be online, so there is no moment in which mail passes without one.
@@ -37,7 +37,7 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
             false,
             Engines.PROPERTIES.stream().map(Setting::live).toList());
 
-    private final Secrets.Cluster cluster;
+    private final LocalNode node;
     private final Function<MailStore, Quarantine> quarantines;
     private final SpoolSpace spools;
     private final Path scratch;
@@ -46,8 +46,8 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
 
     /// @param scratch for engines' temporary files
     public ContentScanners(
-            Secrets.Cluster cluster, Function<MailStore, Quarantine> quarantines, SpoolSpace spools, Path scratch) {
-        this.cluster = cluster;
+            LocalNode node, Function<MailStore, Quarantine> quarantines, SpoolSpace spools, Path scratch) {
+        this.node = node;
         this.quarantines = quarantines;
         this.spools = spools;
         this.scratch = scratch;
@@ -61,7 +61,7 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
     @Override
     public ResourceType.Resource open(ServiceContext context) {
         EngineResource resource =
-                new EngineResource(context, cluster, scratch, closed -> opened.remove(context.made(), closed));
+                new EngineResource(context, node, scratch, closed -> opened.remove(context.made(), closed));
         opened.put(context.made(), resource);
         return resource;
     }
@@ -81,7 +81,7 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
 
     /// Also without engines: a retry must end as its first attempt did.
     public ServerScanner forDelivery(String virtualServer, MailStore store) {
-        ClusterImage image = cluster.image();
+        ClusterImage image = node.image();
         if (!image.created()) {
             throw new StoreException(StoreException.Kind.NOT_OPEN, "the node is still starting");
         }

@@ -10,8 +10,8 @@ import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.flow.EngineHealth;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
-import org.posthouse.services.Secrets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,15 +25,15 @@ final class EngineResource implements ResourceType.Resource {
     private static final Duration DETAILS_EVERY = Duration.ofSeconds(30);
 
     private final ServiceContext context;
-    private final Secrets.Cluster cluster;
+    private final LocalNode node;
     private final Path scratch;
     private final Consumer<EngineResource> closed;
     private volatile Thread reporter; // null while offline
     private EngineRun run;
 
-    EngineResource(ServiceContext context, Secrets.Cluster cluster, Path scratch, Consumer<EngineResource> closed) {
+    EngineResource(ServiceContext context, LocalNode node, Path scratch, Consumer<EngineResource> closed) {
         this.context = context;
-        this.cluster = cluster;
+        this.node = node;
         this.scratch = scratch;
         this.closed = closed;
     }
@@ -41,7 +41,7 @@ final class EngineResource implements ResourceType.Resource {
     /// With the newest properties; empty while offline.
     synchronized Optional<EngineRun> run() {
         Optional<VirtualServer.Resource> wanted =
-                ContentScanners.engines(cluster.image(), context.virtualServer()).stream()
+                ContentScanners.engines(node.image(), context.virtualServer()).stream()
                         .filter(engine -> engine.made() == context.made())
                         .findFirst();
         if (reporter != null && wanted.isPresent() && (run == null || !run.isOf(wanted.get()))) {
@@ -70,11 +70,12 @@ final class EngineResource implements ResourceType.Resource {
         while (Thread.currentThread().equals(reporter)) {
             Optional<EngineRun> asked = run();
             Optional<EngineHealth> health =
-                    asked.map(it -> it.health(context.node(), cluster.image().settings()));
+                    asked.map(it -> it.health(context.node(), node.image().settings()));
             if (health.isPresent() && asked.equals(run()) && isNews(health.get(), System.nanoTime() - detailsDue > 0)) {
                 detailsDue = System.nanoTime() + DETAILS_EVERY.toNanos();
                 try {
-                    var _ = cluster.after(new ScanCommand.ReportEngine(context.made(), health.get()));
+                    var _ = node.imageAfter(
+                            new ScanCommand.ReportEngine(context.made(), health.get()), Duration.ofSeconds(5));
                 } catch (IOException e) {
                     LOG.info(
                             "Could not report to the cluster that {} is {} ({})",
@@ -88,7 +89,7 @@ final class EngineResource implements ResourceType.Resource {
     }
 
     private boolean isNews(EngineHealth health, boolean inDetail) {
-        EngineHealth known = cluster.image().mailFlow().scanning().engines().get(context.made());
+        EngineHealth known = node.image().mailFlow().scanning().engines().get(context.made());
         return known == null
                 || known.state() != health.state()
                 || !known.node().equals(health.node())

@@ -12,15 +12,15 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
-import org.posthouse.services.Keyring;
 import org.posthouse.services.Repeating;
-import org.posthouse.services.Secrets;
 import org.posthouse.services.flow.DkimKeys;
 import org.posthouse.wire.TrustedClock;
 

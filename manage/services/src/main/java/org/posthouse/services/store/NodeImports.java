@@ -17,6 +17,8 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.PasswordVerifier;
+import org.posthouse.feature.secrets.Keyring;
+import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
@@ -29,9 +31,7 @@ import org.posthouse.migration.ImportNode;
 import org.posthouse.migration.ImportReport;
 import org.posthouse.migration.RemoteLogins;
 import org.posthouse.services.AgentCluster;
-import org.posthouse.services.Keyring;
 import org.posthouse.services.Repeating;
-import org.posthouse.services.Secrets;
 import org.posthouse.session.SessionServer;
 import org.posthouse.wire.TrustedClock;
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.services.SecretsTest;
 import org.posthouse.services.flow.SendingAddresses.Source;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.MailCheck.Topic;
@@ -25,7 +24,7 @@ import org.posthouse.wire.Tool;
 
 /// What `validate` finds at servers of the test, all on loopback.
 class MailChecksTest {
-    private static final ClusterImage IMAGE = SecretsTest.planned();
+    private static final ClusterImage IMAGE = SigningKeysTest.planned(3);
 
     private static List<MailCheck> run(
             Topic topic, ScriptedServer server, Dialer dialer, String clock, String... records) throws IOException {

@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.feature.secrets;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -22,7 +22,7 @@ import org.posthouse.wire.Pem;
 /// on each line. An encrypted secret is `ID:BASE64`, the id being the start of its key's hash; so a damaged line is
 /// just a key that is missing.
 public final class Keyring {
-    /// In a node's folder.
+    /// The file's name in a node's folder.
     public static final String FILE = "secret-keys";
 
     private static final int KEY_BYTES = 32;
@@ -30,12 +30,11 @@ public final class Keyring {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final Pattern LINE = Pattern.compile("[A-Za-z0-9+/]{43}=");
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final Path file;
     private volatile Map<String, String> keys;
 
-    /// What a secret is. It opens as nothing else: no DKIM key can be sent to somebody as a password.
+    /// A secret decrypts only for the purpose it was encrypted for, so no DKIM key can be sent out as a password.
     public enum Purpose {
         PASSWORD,
         LDAP,
@@ -72,14 +71,14 @@ public final class Keyring {
         }
     }
 
-    /// 256 random bits in base64.
-    public static String newKey() {
-        return Base64.getEncoder().encodeToString(random(KEY_BYTES));
+    /// Returns 256 random bits in base64.
+    public static String newKey(RandomGenerator random) {
+        return Base64.getEncoder().encodeToString(bytes(random, KEY_BYTES));
     }
 
-    private static byte[] random(int count) {
+    private static byte[] bytes(RandomGenerator random, int count) {
         byte[] bytes = new byte[count];
-        RANDOM.nextBytes(bytes);
+        random.nextBytes(bytes);
         return bytes;
     }
 
@@ -93,7 +92,7 @@ public final class Keyring {
         }
     }
 
-    /// All keys, for another node.
+    /// Returns all keys, for another node.
     String lines() {
         return String.join("\n", keys.values());
     }
@@ -108,8 +107,8 @@ public final class Keyring {
     }
 
     /// Encrypts a secret.
-    static String seal(String key, Purpose purpose, String secret) {
-        byte[] nonce = random(NONCE_BYTES);
+    static String seal(String key, Purpose purpose, String secret, RandomGenerator random) {
+        byte[] nonce = bytes(random, NONCE_BYTES);
         try {
             byte[] text =
                     cipher(Cipher.ENCRYPT_MODE, key, purpose, nonce).doFinal(secret.getBytes(StandardCharsets.UTF_8));
@@ -121,9 +120,9 @@ public final class Keyring {
         }
     }
 
-    /// Decrypts one.
+    /// Decrypts a secret.
     ///
-    /// @throws IOException if its key is not here, or it is something else
+    /// @throws IOException if its key is not here, or it is damaged or has another purpose
     public String open(Purpose purpose, String sealed) throws IOException {
         String key = keys.get(keyId(sealed));
         if (key == null) {

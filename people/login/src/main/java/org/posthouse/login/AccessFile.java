@@ -1,31 +1,19 @@
-package org.posthouse.services;
+package org.posthouse.login;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.LoginOffer;
-import org.posthouse.directory.AddressClaim;
-import org.posthouse.directory.JwtVerifier;
-import org.posthouse.directory.KeyFileTokens;
-import org.posthouse.directory.TokenVerifier;
-import org.posthouse.imap.Capabilities;
-import org.posthouse.imap.ImapAccess;
-import org.posthouse.login.LoginThrottle;
-import org.posthouse.login.SaslExchange;
 import org.posthouse.login.SaslExchange.Mechanisms;
-import org.posthouse.smtp.SmtpOptions;
 import org.posthouse.wire.Balancers;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.TextFile;
-import org.posthouse.wire.TrustedClock;
 
 /// `access.json` in the folder of a node or a front end, read when its process starts: who may connect how often, and
 /// whether OAuth 2 access tokens are taken. Everything has a default, the file too. docs/access.md says more.
@@ -55,6 +43,9 @@ public record AccessFile(
         Optional<OAuth> oauth) {
     public static final String NAME = "access.json";
 
+    /// The form of a list of IMAP capabilities. `IMAP4rev1` cannot be withdrawn.
+    public static final String CAPABILITIES_FORM = "|(?!.*(?i:-IMAP4rev1))-?[A-Za-z0-9=+-]+( -?[A-Za-z0-9=+-]+)*";
+
     private static final JsonMapper JSON = JsonMapper.builder()
             .addModule(new com.fasterxml.jackson.datatype.jdk8.Jdk8Module())
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -66,7 +57,7 @@ public record AccessFile(
     /// @param userClaim the claim that holds the user's address; `email` if empty
     /// @param discovery URL that tells clients about the issuer
     /// @param acceptUnverified whether `email_verified: false` is ignored
-    record OAuth(
+    public record OAuth(
             String issuer,
             String audience,
             Optional<String> keys,
@@ -89,7 +80,7 @@ public record AccessFile(
         }
     }
 
-    /// @throws IOException if that cannot be its content
+    /// @throws IOException if the content is invalid
     public static AccessFile parse(byte[] content) throws IOException {
         AccessFile read = JSON.readValue(TextFile.utf8(content), AccessFile.class);
         read.check();
@@ -112,7 +103,7 @@ public record AccessFile(
         if (commandSeconds.orElse(1) < 1) {
             throw new IOException("commandSeconds is 1 or more");
         }
-        if (!capabilities.orElse("").matches(Capabilities.FORM)) {
+        if (!capabilities.orElse("").matches(CAPABILITIES_FORM)) {
             throw new IOException("capabilities are names with a blank between, such as 'UIDONLY -NOTIFY'");
         }
         if (oauth.isPresent() && (oauth.get().issuer() == null || oauth.get().audience() == null)) {
@@ -125,7 +116,7 @@ public record AccessFile(
         }
     }
 
-    /// For each port.
+    /// Returns the limits of each port.
     public Listener.Limits listener() {
         Listener.Limits usual = Listener.Limits.DEFAULT;
         int perAddress = connectionsPerAddress.orElse(usual.perAddressMax());
@@ -139,9 +130,9 @@ public record AccessFile(
                 usual.backlog());
     }
 
-    /// For a node, which has no balancers in front of it: its own checks of its ports would have to pass for one.
+    /// Reads a node's file. A node cannot have balancers, because its checks of its own ports send no PROXY header.
     ///
-    /// @throws IOException if the file names some
+    /// @throws IOException if the file names balancers
     public static AccessFile ofNode(Path folder) throws IOException {
         AccessFile read = of(folder);
         if (!read.balancers().orElse(List.of()).isEmpty()) {
@@ -151,21 +142,12 @@ public record AccessFile(
         return read;
     }
 
-    /// What stands in front of each port.
+    /// Returns the balancers in front of each port.
     public Balancers through() {
         return balancers.map(Balancers::of).orElse(Balancers.NONE);
     }
 
-    /// For IMAP.
-    public ImapAccess imap() {
-        ImapAccess usual = ImapAccess.DEFAULT;
-        Duration command = commandSeconds.map(Duration::ofSeconds).orElse(usual.commandTime());
-        return usual.sasl(sasl())
-                .connectionsPerUserMax(connectionsPerUser.orElse(usual.connectionsPerUserMax()))
-                .times(usual.loginTime(), command, usual.bytesPerSecondMin());
-    }
-
-    /// How many wrong passwords are looked at.
+    /// Returns the limits on failed logins.
     public LoginThrottle.Limits logins() {
         LoginThrottle.Limits usual = LoginThrottle.Limits.DEFAULT;
         return usual.failures(
@@ -174,23 +156,13 @@ public record AccessFile(
                 failedLoginsPerUser.orElse(usual.perUserMax()));
     }
 
-    /// The same options for SMTP, with what the file says.
-    public SmtpOptions smtp(SmtpOptions usual) {
-        return usual.recipientsMax(recipients.orElse(usual.recipientsMax()));
-    }
-
-    /// What IMAP clients are offered.
-    public Capabilities offered() {
-        return Capabilities.DEFAULT.with(capabilities.orElse(""));
-    }
-
-    /// The mechanisms that this file offers.
+    /// Returns the SASL mechanisms that this file offers.
     public Mechanisms sasl() {
         return oauth.map(some -> new Mechanisms(true, some.discovery().orElse("")))
                 .orElse(Mechanisms.PASSWORDS);
     }
 
-    /// What is offered by the cluster's word, and by this file while the cluster has no OpenID provider.
+    /// Returns the mechanisms that the cluster offers, and this file's while the cluster has no OpenID provider.
     public Mechanisms sasl(Supplier<LoginOffer> cluster) {
         Mechanisms own = sasl();
         return new Mechanisms(() -> {
@@ -198,25 +170,5 @@ public record AccessFile(
             return new SaslExchange.Offer(
                     told.scram(), told.tokens() || own.tokens(), told.tokens() ? told.discovery() : own.discovery());
         });
-    }
-
-    /// Who verifies tokens, on a node.
-    ///
-    /// @param folder of the file
-    public TokenVerifier tokens(Path folder) throws IOException {
-        if (oauth.isEmpty()) {
-            return TokenVerifier.NONE;
-        }
-        OAuth some = oauth.get();
-        String keys = some.keys().orElseThrow(() -> new IOException(folder.resolve(NAME) + ": oauth needs keys"));
-        var expected = new JwtVerifier.Expected(
-                some.issuer(),
-                some.audience(),
-                new AddressClaim(
-                        some.userClaim().orElse("email"),
-                        some.acceptUnverified().orElse(false),
-                        Set.of()));
-        return new KeyFileTokens(
-                folder.resolve(keys), expected, TrustedClock.system().stamps());
     }
 }

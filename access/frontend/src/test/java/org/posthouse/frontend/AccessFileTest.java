@@ -1,4 +1,4 @@
-package org.posthouse.services;
+package org.posthouse.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.directory.KeyFileTokens;
 import org.posthouse.directory.TokenVerifier;
+import org.posthouse.imap.Capabilities;
 import org.posthouse.imap.ImapAccess;
+import org.posthouse.login.AccessFile;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.SaslExchange.Mechanisms;
 import org.posthouse.smtp.SmtpOptions;
@@ -29,9 +32,9 @@ class AccessFileTest {
     void withoutAFileEverythingHasADefault() throws IOException {
         AccessFile access = AccessFile.of(folder);
         assertThat(access.listener()).isEqualTo(Listener.Limits.DEFAULT);
-        assertThat(access.imap()).isEqualTo(ImapAccess.DEFAULT);
+        assertThat(ImapAccess.of(access)).isEqualTo(ImapAccess.DEFAULT);
         assertThat(access.sasl()).isEqualTo(Mechanisms.PASSWORDS);
-        assertThat(access.tokens(folder)).isSameAs(TokenVerifier.NONE);
+        assertThat(KeyFileTokens.of(access, folder)).isSameAs(TokenVerifier.NONE);
     }
 
     @Test
@@ -46,16 +49,16 @@ class AccessFileTest {
             """);
         assertThat(access.listener().connectionsMax()).isEqualTo(500);
         assertThat(access.listener().perAddressMax()).isEqualTo(20);
-        assertThat(access.imap().connectionsPerUserMax()).isEqualTo(7);
+        assertThat(ImapAccess.of(access).connectionsPerUserMax()).isEqualTo(7);
         assertThat(access.logins()).isEqualTo(LoginThrottle.Limits.DEFAULT.failures(5, 60, 70));
-        assertThat(access.smtp(SmtpOptions.of("mx", "example.org")).recipientsMax())
+        assertThat(SmtpOptions.of("mx", "example.org").limitedBy(access).recipientsMax())
                 .isEqualTo(30);
-        assertThat(access.imap().commandTime()).hasMinutes(1);
+        assertThat(ImapAccess.of(access).commandTime()).hasMinutes(1);
         assertThat(access.through().networks()).hasSize(2);
         assertThatThrownBy(() -> AccessFile.ofNode(folder)).hasMessageContaining("balancers are for front ends");
         assertThat(access.sasl().tokens()).isTrue();
         assertThat(access.sasl().discovery()).endsWith("openid-configuration");
-        assertThatThrownBy(() -> access.tokens(folder))
+        assertThatThrownBy(() -> KeyFileTokens.of(access, folder))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("none.json");
     }
@@ -64,8 +67,9 @@ class AccessFileTest {
     void itMayBeSavedAsUtf16AndSayWhatImapOffers() throws IOException {
         String text = "\ufeff{\"capabilities\": \"UIDONLY -NOTIFY\"}";
         Files.write(folder.resolve(AccessFile.NAME), text.getBytes(StandardCharsets.UTF_16LE));
-        assertThat(AccessFile.of(folder).offered().withdrawn()).containsExactly("NOTIFY");
-        assertThat(AccessFile.of(folder.resolve("none")).offered().withdrawn()).containsExactly("UIDONLY");
+        assertThat(Capabilities.of(AccessFile.of(folder)).withdrawn()).containsExactly("NOTIFY");
+        assertThat(Capabilities.of(AccessFile.of(folder.resolve("none"))).withdrawn())
+                .containsExactly("UIDONLY");
     }
 
     @Test
