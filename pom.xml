@@ -53,6 +53,7 @@
     <module>access/jmap</module>
     <module>flow/transport</module>
     <module>access/frontend</module>
+    <module>access/http</module>
     <module>node/agent</module>
     <module>access/webmail</module>
     <module>manage/services</module>
@@ -172,6 +173,7 @@
       <dependency><groupId>org.posthouse</groupId><artifactId>dav</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>nntp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.posthouse</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>webmail</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>transport</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.posthouse</groupId><artifactId>quarantine</artifactId><version>${project.version}</version></dependency>

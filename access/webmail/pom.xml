@@ -5,7 +5,7 @@
   <artifactId>webmail</artifactId>
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>admin</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>http</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>jmap</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>dav</artifactId></dependency>

@@ -1,5 +1,5 @@
 @import java.util.List
-@import org.posthouse.admin.WebSession
+@import org.posthouse.http.WebSession
 @import org.posthouse.directory.AppPassword
 @param PageFrame frame
 @param boolean ldap

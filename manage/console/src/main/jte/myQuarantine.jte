@@ -1,5 +1,5 @@
 @import com.fasterxml.jackson.databind.JsonNode
-@import org.posthouse.admin.Account
+@import org.posthouse.http.Account
 @param PageFrame frame
 @param java.util.List<JsonNode> held
 @template.layout(frame = frame, title = "Held mail", lead = "The newest messages in quarantine for you. You can release spam; for the rest, ask an administrator.", body = @`

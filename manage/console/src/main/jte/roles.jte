@@ -1,5 +1,6 @@
 @import java.util.List
 @import org.posthouse.admin.*
+@import org.posthouse.http.WebSession
 @param PageFrame frame
 @param List<Roles.Holder> holders
 @param AccessRules rules

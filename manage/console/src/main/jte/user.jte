@@ -1,6 +1,6 @@
 @import java.util.List
 @import java.util.Map
-@import org.posthouse.admin.SecondFactors
+@import org.posthouse.http.SecondFactors
 @import org.posthouse.cluster.ClusterImage
 @import org.posthouse.cluster.directory.DirectoryImage.User
 @import org.posthouse.directory.AppPassword

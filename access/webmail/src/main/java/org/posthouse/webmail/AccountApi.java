@@ -7,18 +7,17 @@ import io.helidon.webserver.http.HttpService;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.admin.Access;
-import org.posthouse.admin.Account;
-import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.Operations;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.WebSession;
-import org.posthouse.admin.WebmailSignIn;
 import org.posthouse.cluster.directory.Forward;
+import org.posthouse.http.Account;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.OwnOperations;
+import org.posthouse.http.Problem;
+import org.posthouse.http.WebAccess;
+import org.posthouse.http.WebSession;
+import org.posthouse.http.WebmailSignIn;
 
 /// `/mail/api/`: what the page needs and JMAP has no words for. Any node serves it.
-public record AccountApi(ClusterView cluster, Operations operations, Access access) implements HttpService {
+public record AccountApi(WebAccess access, OwnOperations operations) implements HttpService {
     private interface Own {
         void serve(PageCall call, Account account, WebSession session) throws IOException;
     }
@@ -55,7 +54,7 @@ public record AccountApi(ClusterView cluster, Operations operations, Access acce
     }
 
     private List<WebSession> sessions(Account account) throws IOException {
-        return WebSession.of(cluster.currentImage(), account.user(), access.now());
+        return WebSession.of(access.currentImage(), account.user(), access.now());
     }
 
     private void sessions(PageCall call, Account account, WebSession current) throws IOException {
@@ -86,7 +85,7 @@ public record AccountApi(ClusterView cluster, Operations operations, Access acce
 
     private Optional<Forward> forwardOf(Account account) throws IOException {
         return Optional.ofNullable(
-                cluster.currentImage().directory().forwards().get(account.user().address()));
+                access.currentImage().directory().forwards().get(account.user().address()));
     }
 
     private ObjectNode forward(Account account) throws IOException {

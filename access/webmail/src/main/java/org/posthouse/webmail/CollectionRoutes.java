@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.posthouse.admin.Problem;
 import org.posthouse.calendars.CollectionId;
 import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.UserCollections;
@@ -20,6 +19,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.UserShares;
+import org.posthouse.http.Problem;
 import org.posthouse.jmap.contacts.AddressBookIds;
 import org.posthouse.mailstore.StoreException;
 

@@ -12,7 +12,7 @@ import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.StoreException;

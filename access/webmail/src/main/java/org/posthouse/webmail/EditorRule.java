@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Objects;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// A rule of the editor, as the page sends it and as [EditorScript] stores it. Invalid values throw a [Problem].
 ///

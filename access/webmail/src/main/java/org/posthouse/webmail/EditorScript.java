@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.jmap.Ids;
 
 /// Writes the editor's rules as a Sieve script, and reads them back from JSON in its comments. A checksum in the

@@ -2,7 +2,7 @@ package org.posthouse.webmail;
 
 import java.io.IOException;
 import java.time.Duration;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// The event source (RFC 8620, 7.3).
 final class EventRoute implements MailRoutes {

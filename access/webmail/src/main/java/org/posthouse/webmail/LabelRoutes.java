@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.posthouse.admin.Api;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.JsonBody;
+import org.posthouse.http.Problem;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Annotation;
@@ -41,7 +41,7 @@ final class LabelRoutes implements MailRoutes {
 
     /// The body has a `keyword`, and its `name` or null.
     private ObjectNode change(MailVisit visit) throws IOException {
-        ObjectNode body = Api.body(visit.request(), BODY_BYTES_MAX);
+        ObjectNode body = JsonBody.read(visit.request(), BODY_BYTES_MAX);
         String keyword = body.path("keyword").asText("");
         JsonNode name = body.path("name");
         if (!KEYWORD.matcher(keyword).matches()) {

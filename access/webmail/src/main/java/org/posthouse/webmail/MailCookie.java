@@ -6,9 +6,9 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.util.Optional;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.WebmailSignIn;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
+import org.posthouse.http.WebmailSignIn;
 
 /// The browser's side of a session of webmail. It is not the console's cookie: neither opens what the other does.
 public final class MailCookie {

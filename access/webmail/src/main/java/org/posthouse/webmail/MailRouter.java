@@ -8,9 +8,9 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.util.function.Predicate;
-import org.posthouse.admin.Problem;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
+import org.posthouse.http.Problem;
 import org.posthouse.jmap.RequestException;
 import org.posthouse.mailstore.StoreException;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.mime.MimeMessage;

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.posthouse.admin.Api;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.JsonBody;
+import org.posthouse.http.Problem;
 
 /// One request of the page to `/mail/api/`, and its answer.
 ///
@@ -37,7 +37,7 @@ record PageCall(ServerRequest request, ServerResponse response, String secret, O
 
     static Handler post(Action action) {
         return (request, response) -> action.serve(
-                new PageCall(request, response, MailCookie.secret(request), Api.body(request, BODY_BYTES_MAX)));
+                new PageCall(request, response, MailCookie.secret(request), JsonBody.read(request, BODY_BYTES_MAX)));
     }
 
     /// A parameter of the URL; `""` if it is missing.

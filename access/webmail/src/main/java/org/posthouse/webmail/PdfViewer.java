@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.webmail.WebmailPages.Content;
 
 /// Serves the frame in which pdf.js shows an attachment. The frame has no origin, and so no access to the page, its

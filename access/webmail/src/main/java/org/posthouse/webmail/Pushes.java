@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.posthouse.admin.Problem;
 import org.posthouse.frontend.JmapRelay;
+import org.posthouse.http.Problem;
 import org.posthouse.jmap.StateWatch;
 import org.posthouse.mailstore.StoreException;
 

@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.admin.Api;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.WebmailSignIn;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.delivery.rules.SieveScripts.Script;
 import org.posthouse.delivery.senders.SenderAction;
 import org.posthouse.delivery.senders.UserSenders;
+import org.posthouse.http.JsonBody;
+import org.posthouse.http.Problem;
+import org.posthouse.http.WebmailSignIn;
 import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.MailAccount;
@@ -48,7 +48,7 @@ public record RuleRoutes(WebmailSignIn sessions, IntSupplier featureLevel, Insta
 
     private static MailRouter.Route json(JsonRoute route) {
         return visit -> {
-            ObjectNode body = Api.body(visit.request(), SieveLimits.SCRIPT_BYTES_MAX);
+            ObjectNode body = JsonBody.read(visit.request(), SieveLimits.SCRIPT_BYTES_MAX);
             var epoch = visit.store().enter();
             JsonNode answer;
             try {

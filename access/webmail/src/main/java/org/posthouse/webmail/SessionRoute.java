@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
-import org.posthouse.admin.HttpServer;
 import org.posthouse.frontend.JmapRelay;
+import org.posthouse.http.HttpServer;
 import org.posthouse.jmap.Jmap;
 
 /// The session resource (RFC 8620, 2). Its URLs name the host that the client has asked. With `?preload=inbox` it

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.OpenIdFlow;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.SignIn;
-import org.posthouse.admin.WebmailSignIn;
-import org.posthouse.admin.WebmailSignIn.Browser;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.OpenIdFlow;
+import org.posthouse.http.Problem;
+import org.posthouse.http.SignIn;
+import org.posthouse.http.WebmailSignIn;
+import org.posthouse.http.WebmailSignIn.Browser;
 
 /// Signing in to webmail and out of it.
 record SignInApi(WebmailSignIn signIn) {

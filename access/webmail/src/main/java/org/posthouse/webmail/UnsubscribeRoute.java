@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailauth.SignedFields;
 import org.posthouse.wire.LogText;

@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.posthouse.admin.Access;
-import org.posthouse.admin.CredentialNames;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.SharedKeyPair;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.dns.MailDns;
 import org.posthouse.dns.OwnNetwork;
+import org.posthouse.http.CredentialNames;
+import org.posthouse.http.Problem;
+import org.posthouse.http.SharedKeyPair;
+import org.posthouse.http.WebAccess;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.push.PushGateway;
 import org.posthouse.jmap.push.PushSubscription;
@@ -45,14 +45,14 @@ public final class WebPush implements PushGateway {
     /// By their claims, which change every hour: Apple asks for no more tokens than that.
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
 
-    public WebPush(Supplier<ClusterImage> image, Access access, MailDns dns) {
+    public WebPush(Supplier<ClusterImage> image, WebAccess access, MailDns dns) {
         this(
                 image,
                 access,
                 new PublicWeb(dns, server -> OwnNetwork.isPublic(server.getAddress()), List.of(), PATIENCE));
     }
 
-    WebPush(Supplier<ClusterImage> image, Access access, PublicWeb web) {
+    WebPush(Supplier<ClusterImage> image, WebAccess access, PublicWeb web) {
         this.image = image;
         this.keys = access.keyPair("vapid");
         this.credentials = access.webmail().credentialNames();

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// Serves the webmail's page at `/mail/`, and its [WebmailAssets] below `/mail/assets/VERSION/`. The page holds the
 /// words of one language and names all that the first screen needs: the style sheet, the scripts and the inbox

@@ -6,6 +6,7 @@ import static org.posthouse.webmail.WebClient.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,17 +24,17 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.admin.Account;
-import org.posthouse.admin.Caller;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.OpenIdClient;
-import org.posthouse.admin.Sealing;
-import org.posthouse.admin.Totp;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.directory.OidcKeys;
+import org.posthouse.http.Account;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.OpenIdClient;
+import org.posthouse.http.OwnOperations;
+import org.posthouse.http.Sealing;
+import org.posthouse.http.Totp;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Listener;
 
@@ -57,10 +58,10 @@ class AccountApiTest {
 
     private FixtureCluster cluster;
 
-    private final class Commands extends NoOperations {
+    private final class Commands implements OwnOperations {
         @Override
-        public JsonNode run(Caller caller, String name, ObjectNode arguments) {
-            operations.add((caller.role() + " " + name + " " + arguments).replace('"', '\''));
+        public JsonNode runOwn(String user, InetAddress client, String name, ObjectNode arguments) {
+            operations.add((user + " " + name + " " + arguments).replace('"', '\''));
             switch (name) {
                 case "forward set" -> {
                     List<String> targets =
@@ -141,9 +142,9 @@ class AccountApiTest {
 
     @BeforeEach
     void start() throws IOException {
-        cluster = new FixtureCluster(folder.resolve("audit"));
+        cluster = new FixtureCluster();
         cluster.addUser("ann");
-        listener = new HttpServer(List.of(new AccountApi(cluster, new Commands(), cluster.access))).listenOnLoopback();
+        listener = new HttpServer(List.of(new AccountApi(cluster.access, new Commands()))).listenOnLoopback();
     }
 
     @Test
@@ -230,8 +231,8 @@ class AccountApiTest {
         ann.post(204, "deleted/restore", "{'ids':['1.2'],'user':'bob'}");
         assertThat(operations)
                 .containsExactly(
-                        "SELF undelete list {'max':200,'words':'a b','user':'ann@example.org'}",
-                        "SELF undelete restore {'id':['1.2'],'user':'ann@example.org'}");
+                        ANN + " undelete list {'max':200,'words':'a b','user':'ann@example.org'}",
+                        ANN + " undelete restore {'id':['1.2'],'user':'ann@example.org'}");
 
         assertThat(ann.get(200, "quarantine"))
                 .hasSize(2)

@@ -1,7 +1,7 @@
 package org.posthouse.webmail;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -9,10 +9,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.posthouse.admin.Access;
-import org.posthouse.admin.Audit;
-import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Sealing;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.change.Change;
@@ -25,14 +24,20 @@ import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.http.Administration;
+import org.posthouse.http.Sealing;
+import org.posthouse.http.WebAccess;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.Login;
+import org.posthouse.wire.TrustedClock;
 
 /// The cluster group of a [WebFixture]: an image with the real decisions, the directory on it, and who is signed in.
-public final class FixtureCluster implements ClusterView, Sealing {
+public final class FixtureCluster implements LocalNode, Sealing {
     public static final String SERVER = "vs1";
     public static final String DOMAIN = "example.org";
 
@@ -48,12 +53,12 @@ public final class FixtureCluster implements ClusterView, Sealing {
     private static final String HASH = StoredPassword.of(PASSWORD, new byte[16], new ScramSalt("c2FsdHNhbHQ=", 1000))
             .text();
 
-    public final Access access;
+    public final WebAccess access;
     public final Directory directory;
     final LoginGuard guard;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
-    FixtureCluster(Path folder) {
+    FixtureCluster() {
         var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
         run(new Command.CreateCluster(new FirstPlan(
                         "id",
@@ -71,8 +76,33 @@ public final class FixtureCluster implements ClusterView, Sealing {
                         .filter(given -> given.startsWith(TOKEN_OF))
                         .map(given -> given.substring(TOKEN_OF.length())));
         guard = new LoginGuard(directory.withAppPasswords(() -> image.registry()), LIMITS, System::nanoTime, _ -> {});
-        Audit audit = new Audit(folder, Audit.SHELF_BYTES_MAX, List::of, InstantSource.system());
-        access = new Access(this, directory, this, audit, LIMITS, InstantSource.system(), System::nanoTime);
+        access = new WebAccess(this, directory, this, new NoRoles(), LIMITS, InstantSource.system(), System::nanoTime);
+    }
+
+    /// Nobody has a role, and nothing is audited.
+    private final class NoRoles implements Administration {
+        @Override
+        public boolean hasRole(ClusterImage image, User user) {
+            return false;
+        }
+
+        @Override
+        public boolean hasRoleNow(ClusterImage image, User user) {
+            return false;
+        }
+
+        @Override
+        public boolean viewsCluster(ClusterImage image, User user) {
+            return false;
+        }
+
+        @Override
+        public void record(String who, InetAddress client, String what) {}
+
+        @Override
+        public void submit(String who, InetAddress client, String what, Command... commands) {
+            List.of(commands).forEach(FixtureCluster.this::run);
+        }
     }
 
     /// @return the address
@@ -88,7 +118,7 @@ public final class FixtureCluster implements ClusterView, Sealing {
 
     /// Has a command decided that must be accepted.
     public void run(Command command) {
-        Reply reply = submit(command);
+        Reply reply = submit(command, Duration.ZERO);
         if (!reply.accepted()) {
             throw new IllegalStateException(reply.message());
         }
@@ -123,7 +153,7 @@ public final class FixtureCluster implements ClusterView, Sealing {
     }
 
     @Override
-    public synchronized Reply submit(Command command) {
+    public synchronized Reply submit(Command command, Duration within) {
         long now = System.currentTimeMillis();
         Decision decision = Coordinator.decide(image, command, now);
         image = image.apply(new Change(image.version(), now, decision.events())).image();
@@ -131,7 +161,7 @@ public final class FixtureCluster implements ClusterView, Sealing {
     }
 
     @Override
-    public String node() {
+    public String name() {
         return "n1";
     }
 
@@ -141,17 +171,57 @@ public final class FixtureCluster implements ClusterView, Sealing {
     }
 
     @Override
-    public ClusterImage currentImage() {
+    public ClusterImage newestImage(Duration within) {
         return image;
     }
 
     @Override
-    public JsonNode status() {
+    public Path folder() {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public List<Link> links() {
+    public void onImage(Consumer<ClusterImage> listener) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean coordinates() {
+        return true;
+    }
+
+    @Override
+    public boolean stopped() {
+        return false;
+    }
+
+    @Override
+    public Optional<MailStore> store(String virtualServer) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Calls calls() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public TrustedClock clock() {
+        return TrustedClock.system();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return new SecureRandom();
+    }
+
+    @Override
+    public Background background() {
+        return Background.system();
+    }
+
+    @Override
+    public List<Link> peers() {
         return List.of();
     }
 

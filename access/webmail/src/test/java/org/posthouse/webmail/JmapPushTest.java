@@ -21,8 +21,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.posthouse.admin.WebSession;
 import org.posthouse.cluster.change.AccessCommand;
+import org.posthouse.http.WebSession;
 import org.posthouse.testkit.Wait;
 
 /// The event source and the WebSocket, with the JDK's clients.

@@ -21,9 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.Operations;
-import org.posthouse.admin.WebmailSignIn;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Route;
@@ -33,6 +30,9 @@ import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.Routes;
 import org.posthouse.fulltext.FullText;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
+import org.posthouse.http.WebmailSignIn;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCluster;
 import org.posthouse.jmap.LocalSending;
@@ -116,12 +116,10 @@ public final class WebFixture implements AutoCloseable {
     private record Doom(Loss loss, long afterBytes) {}
 
     /// @param port 0 for any
-    /// @param operations for [AccountApi]
     /// @param more routes on the owners
-    public WebFixture(int port, Operations operations, Function<FixtureCluster, List<MailRoutes>> more)
-            throws IOException {
+    public WebFixture(int port, Function<FixtureCluster, List<MailRoutes>> more) throws IOException {
         folder = Files.createTempDirectory("webmail");
-        cluster = new FixtureCluster(folder.resolve("audit"));
+        cluster = new FixtureCluster();
         var memory = opened(new StoreMemory());
         var group =
                 opened(new StorageGroup(folder.resolve("store"), memory, StoreSettings.defaults(), new Gate("test")));
@@ -143,7 +141,9 @@ public final class WebFixture implements AutoCloseable {
         dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
         authority = Authority.create(folder.resolve("ca"), "test");
         HttpServer pages = new HttpServer(List.of(
-                new AccountApi(cluster, operations, cluster.access),
+                new AccountApi(cluster.access, (_, _, name, _) -> {
+                    throw new Problem(404, "'" + name + "' needs a cluster");
+                }),
                 new WebmailPages(),
                 new CalendarLinkRoute(scheduler.links())));
         var nodes = Map.of("node:n0", node(0, pages, more), "node:n1", node(1, pages, more));
@@ -192,7 +192,7 @@ public final class WebFixture implements AutoCloseable {
 
     private static WebFixture forThisProcess(int port) {
         try {
-            WebFixture fixture = new WebFixture(port, new NoOperations(), FixtureImages::routes);
+            WebFixture fixture = new WebFixture(port, FixtureImages::routes);
             Runtime.getRuntime().addShutdownHook(new Thread(fixture::close));
             return fixture;
         } catch (IOException e) {

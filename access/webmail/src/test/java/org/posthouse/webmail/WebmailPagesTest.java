@@ -23,7 +23,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.posthouse.admin.HttpServer;
+import org.posthouse.http.HttpServer;
 import org.posthouse.wire.Listener;
 
 /// How the page and its files are served, and that the files fit together. `faults webmail` uses them in a browser.

@@ -11,7 +11,6 @@ import org.posthouse.admin.ClientSettings;
 import org.posthouse.admin.ClientSetup;
 import org.posthouse.admin.Guard;
 import org.posthouse.admin.GuardedOperations;
-import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Tasks;
 import org.posthouse.agent.NodeAgent;
@@ -21,6 +20,7 @@ import org.posthouse.console.Console;
 import org.posthouse.console.SessionCookie;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.frontend.HttpRelay;
+import org.posthouse.http.HttpServer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
@@ -72,16 +72,16 @@ final class NodeHttp implements LinkService {
         calendarLinks = web.calendarLinks();
         services.register(Tasks.KIND, LinkServices::nodes, tasks);
         services.register(HttpRelay.KIND, LinkServices::everyone, this);
-        web.pushThrough(new WebPush(node::image, access, new DnsClient(this::nameServers, QUERY_MAX)));
-        new JmapService(web, access.webmail(), this::mailRoutes).register(services);
+        web.pushThrough(new WebPush(node::image, access.web(), new DnsClient(this::nameServers, QUERY_MAX)));
+        new JmapService(web, access.web().webmail(), this::mailRoutes).register(services);
     }
 
     private List<MailRoutes> mailRoutes() {
         return List.of(
-                new HtmlRoutes(access::signingKey, new ImageFetcher(new DnsClient(this::nameServers, QUERY_MAX))),
+                new HtmlRoutes(access.web()::signingKey, new ImageFetcher(new DnsClient(this::nameServers, QUERY_MAX))),
                 new CollectionRoutes(node::image, TrustedClock.system().stamps()),
                 new RuleRoutes(
-                        access.webmail(),
+                        access.web().webmail(),
                         () -> node.image().featureLevel(),
                         TrustedClock.system().stamps()));
     }
@@ -112,7 +112,7 @@ final class NodeHttp implements LinkService {
             server = new HttpServer(List.of(
                     new ClientSetup(address -> ClientSettings.of(node.image(), node.status(), address)),
                     new Api(operations, guard, monitoring::metrics, NodeAgent.RELEASE),
-                    new AccountApi(node, operations, access),
+                    new AccountApi(access.web(), operations),
                     new WebmailPages(),
                     new CalendarLinkRoute(calendarLinks),
                     new AccessPages(node, operations, access),

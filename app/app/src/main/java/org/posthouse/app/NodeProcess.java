@@ -307,7 +307,7 @@ public final class NodeProcess {
         var direct =
                 new DirectMail(() -> image().directory(), directory.redirects(), ways(), way, alerting, signing::of);
         monitor(services, checks, feeds, new AlertChannels(started, secrets, direct));
-        serveHttp(services, identity, web, node -> new NodeAccess(node, started, audit, directory, secrets, access));
+        serveHttp(services, identity, web, new NodeAccess(node, started, audit, directory, secrets, access));
         features.start();
         keys.learnFrom(() -> started.links().standing());
         Renewal _ = Renewal.start(identity, setup.authority(), started.links()::standing);
@@ -373,12 +373,11 @@ public final class NodeProcess {
         new NodeMoves(started).start(services);
     }
 
-    private void serveHttp(
-            LinkServices services, PeerIdentity identity, WebType web, Function<ServingNode, NodeAccess> access)
+    private void serveHttp(LinkServices services, PeerIdentity identity, WebType web, NodeAccess access)
             throws IOException {
         ServingNode node = new ServingNode(setup, agent.join(), identity, monitoring::status);
-        Access started = access.apply(node).start(services);
-        started.onSignIn(users::signedIn);
+        Access started = access.start(services);
+        started.web().onSignIn(users::signedIn);
         new NodeHttp(node, started, monitoring.monitor()).register(services, web);
     }
 

@@ -2,102 +2,51 @@ package org.posthouse.admin;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.posthouse.admin.QuorumReader.Read;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory;
-import org.posthouse.directory.LoginGuard;
-import org.posthouse.directory.RandomSecrets;
-import org.posthouse.link.LinkServices;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.http.Administration;
+import org.posthouse.http.Problem;
+import org.posthouse.http.QuorumReader.Read;
+import org.posthouse.http.Sealing;
+import org.posthouse.http.SecondFactors;
+import org.posthouse.http.WebAccess;
+import org.posthouse.http.WebSession;
 import org.posthouse.login.AccessLog;
 import org.posthouse.login.LoginThrottle;
 
 /// Who may do what, as one node sees it: turns cookies and tokens into [Caller]s. Each request is judged by the
 /// newest image, so a revocation counts at once on every node.
-public final class Access {
-    private static final String KEYS = "web-keys";
-    private static final String SIGNING = "signing";
-
-    final ClusterView cluster;
-    final QuorumReader reader;
-    final SignInMemory memory;
-    final WebSessions sessions;
-    final SecondFactors factors;
-
-    volatile Consumer<String> signedIn = _ -> {};
-    private final Sealing sealing;
+public final class Access implements Administration {
+    private final LocalNode node;
     private final Audit audit;
-    private final InstantSource clock;
-    private final SignIn signIn;
-    private final WebmailSignIn webmail;
+    private final WebAccess web;
 
-    /// @param directory one that knows no app passwords
+    /// @param directory a directory that knows no app passwords
     /// @param nanos a monotonic clock
     public Access(
-            ClusterView cluster,
+            LocalNode node,
             Directory directory,
             Sealing sealing,
             Audit audit,
             LoginThrottle.Limits limits,
             InstantSource clock,
             LongSupplier nanos) {
-        this.cluster = cluster;
-        this.sealing = sealing;
+        this.node = node;
         this.audit = audit;
-        this.clock = clock;
-        reader = new QuorumReader(cluster);
-        memory = new SignInMemory(cluster, limits, clock, nanos);
-        sessions = new WebSessions(cluster, memory, clock);
-        factors = new SecondFactors(sealing);
-        signIn = new SignIn(this, new LoginGuard(directory, limits, nanos, _ -> {}), nanos);
-        webmail = new WebmailSignIn(this, directory, new OpenIdFlow(sealing, clock));
+        this.web = new WebAccess(node, directory, sealing, this, limits, clock, nanos);
     }
 
-    /// Offers what other nodes need.
-    public void register(LinkServices services) {
-        services.register(SignInMemory.KIND, LinkServices::nodes, memory);
-    }
-
-    /// Sets who is told the name of each user or operator who signs in. The listener must return at once.
-    public void onSignIn(Consumer<String> listener) {
-        signedIn = listener;
-    }
-
-    public SignIn signIn() {
-        return signIn;
-    }
-
-    public WebmailSignIn webmail() {
-        return webmail;
-    }
-
-    /// A key that all nodes share and no user knows, for addresses that the server hands out. The first call in a
-    /// cluster draws it, and needs a quorum.
-    public byte[] signingKey() throws IOException {
-        if (cluster.image().registry().get(KEYS, SIGNING).isEmpty()) {
-            Write first = new Write(
-                    KEYS, SIGNING, "{}", sealing.seal(Sealing.Kind.SESSION, RandomSecrets.token()), Optional.of(0L));
-            Reply _ = cluster.submit(UpdateRegistry.of("", first)); // refused if another node was quicker
-        }
-        String sealed = cluster.image()
-                .registry()
-                .get(KEYS, SIGNING)
-                .orElseThrow(Access::noQuorum)
-                .secret();
-        return sealing.open(Sealing.Kind.SESSION, sealed).getBytes(StandardCharsets.US_ASCII);
-    }
-
-    public SharedKeyPair keyPair(String name) {
-        return new SharedKeyPair(cluster, sealing, name);
+    public WebAccess web() {
+        return web;
     }
 
     public Audit audit() {
@@ -106,13 +55,14 @@ public final class Access {
 
     /// Milliseconds since 1970.
     public long now() {
-        return clock.millis();
+        return web.now();
     }
 
     /// Whose session a cookie is; empty if it is none, or over.
     public Optional<SignedIn> session(String secret, InetAddress client) {
-        Read read = reader.read();
-        return sessions.find(read.image(), secret, WebSession.Stage.SIGNED_IN)
+        Read read = web.reader().read();
+        return web.sessions()
+                .find(read.image(), secret, WebSession.Stage.SIGNED_IN)
                 .map(session -> judge(read, session, client));
     }
 
@@ -129,7 +79,7 @@ public final class Access {
             remark = (remark + " A change of roles or rules undoes itself in a few minutes unless it is confirmed.")
                     .strip();
         }
-        boolean lookOnly = !read.quorum() || sessions.inMemory(session);
+        boolean lookOnly = !read.quorum() || web.sessions().inMemory(session);
         if (lookOnly) {
             grant = lookOnly(grant);
             remark = read.quorum()
@@ -154,7 +104,7 @@ public final class Access {
     ///
     /// @throws Problem if it may not be used from there, or now
     public Optional<Caller> bearer(String secret, InetAddress client) {
-        Read read = reader.read();
+        Read read = web.reader().read();
         Optional<BearerTokens.Token> token = BearerTokens.valid(read.image(), secret, now());
         if (token.isEmpty()) {
             AccessLog.webLogin(AccessLog.Result.FAILED, client, "bearer", "");
@@ -169,7 +119,7 @@ public final class Access {
         return switch (grant.role()) {
             case CLUSTER -> new Grant(Role.READ_ONLY, List.of());
             case READ_ONLY, METRICS -> grant;
-            case DOMAIN, HELP_DESK, COMPLIANCE, SELF, USER -> throw noQuorum();
+            case DOMAIN, HELP_DESK, COMPLIANCE, SELF, USER -> throw Problem.noQuorum();
         };
     }
 
@@ -177,24 +127,52 @@ public final class Access {
         return new Caller(name, grant.role(), grant.domains(), client.getHostAddress());
     }
 
-    static Problem noQuorum() {
-        return new Problem(503, "the cluster has no quorum; try again later");
+    @Override
+    public boolean hasRole(ClusterImage image, User user) {
+        return !Roles.confirmed(image, user).equals(Grant.NONE);
+    }
+
+    @Override
+    public boolean hasRoleNow(ClusterImage image, User user) {
+        return !Roles.of(image, user, now()).equals(Grant.NONE);
+    }
+
+    @Override
+    public boolean viewsCluster(ClusterImage image, User user) {
+        return Roles.confirmed(image, user).role().permissions().contains(Permission.VIEW_CLUSTER);
+    }
+
+    @Override
+    public void record(String who, InetAddress client, String what) {
+        audit.record(AuditEntry.begin(who, client.getHostAddress(), AuditEntry.OWN_PAGE, what)
+                .ended(AuditEntry.DONE, ""));
+    }
+
+    @Override
+    public void submit(String who, InetAddress client, String what, Command... commands) throws IOException {
+        var action = AuditEntry.begin(who, client.getHostAddress(), AuditEntry.OWN_PAGE, what);
+        for (Command command : commands) {
+            Reply reply = audit.submit(action, node.image(), command, () -> web.submit(command));
+            if (!reply.accepted()) {
+                throw new Problem(409, reply.message());
+            }
+        }
     }
 
     /// Removes expired sessions and unconfirmed changes from the registry. Nothing depends on when it runs.
     public void sweep(boolean coordinator) throws IOException {
-        sessions.sweep(coordinator);
-        ClusterImage image = cluster.image();
+        web.sessions().sweep(coordinator);
+        ClusterImage image = node.image();
         for (Unconfirmed change : Unconfirmed.TABLE.all(image).toList()) {
             if (coordinator && !change.counts(now())) {
                 String text = "not confirmed, so undone: " + change.text();
                 var command = UpdateRegistry.of(
                         text, Unconfirmed.TABLE.remove(change.key()).ifUnchanged(image.registry()));
                 Reply _ = audit.submit(
-                        AuditEntry.begin("node:" + cluster.node(), "", "cluster", text),
+                        AuditEntry.begin("node:" + node.name(), "", "cluster", text),
                         image,
                         command,
-                        () -> cluster.submit(command));
+                        () -> web.submit(command));
             }
         }
     }

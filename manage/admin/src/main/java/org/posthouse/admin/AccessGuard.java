@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.posthouse.http.Problem;
 
 /// Puts [Access] and the [Audit] around every operation.
 public record AccessGuard(Access access) implements Guard {
@@ -31,8 +32,8 @@ public record AccessGuard(Access access) implements Guard {
 
     private JsonNode recorded(Caller caller, Operation operation, AuditEntry entry, Supplier<JsonNode> action) {
         Audit audit = access.audit();
-        if (access.reader.lost()) {
-            throw Access.noQuorum();
+        if (access.web().reader().lost()) {
+            throw Problem.noQuorum();
         }
         if (caller.may(operation.permission())) {
             audit.record(entry); // this node may not live to see the end

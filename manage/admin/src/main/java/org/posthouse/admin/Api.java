@@ -1,12 +1,5 @@
 package org.posthouse.admin;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Method;
@@ -14,26 +7,19 @@ import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import java.io.CharConversionException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.JsonBody;
+import org.posthouse.http.Problem;
 import org.posthouse.monitoring.Monitoring;
+import org.posthouse.wire.JsonMappers;
 
 /// The routes for programs: `/api` and `/metrics`. They take bearer tokens only, so no page can forge a request.
 public final class Api implements HttpService {
     static final String TASKS = "/api/tasks";
-
-    private static final int TOKENS_MAX = 50_000;
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxTokenCount(TOKENS_MAX)
-                            .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private final Operations operations;
     private final Guard guard;
@@ -68,7 +54,7 @@ public final class Api implements HttpService {
 
     private synchronized byte[] description() throws IOException {
         if (description == null) {
-            description = JSON.writeValueAsBytes(OpenApi.of(operations.all(), version));
+            description = JsonMappers.DATA.writeValueAsBytes(OpenApi.of(operations.all(), version));
         }
         return description;
     }
@@ -92,7 +78,7 @@ public final class Api implements HttpService {
             response.header("Allow", method.text());
             throw new Problem(405, "'" + operation.name() + "' takes " + method.text());
         }
-        ObjectNode arguments = operation.safe() ? query(request) : body(request, HttpServer.BODY_BYTES_MAX);
+        ObjectNode arguments = operation.safe() ? query(request) : JsonBody.read(request, HttpServer.BODY_BYTES_MAX);
         if (operation.task()) {
             Task task = operations.start(caller, operation.name(), arguments);
             send(response.status(202).header("Location", TASKS + "/" + task.id()), task);
@@ -115,7 +101,7 @@ public final class Api implements HttpService {
     }
 
     private static ObjectNode query(ServerRequest request) {
-        ObjectNode arguments = JSON.createObjectNode();
+        ObjectNode arguments = JsonMappers.DATA.createObjectNode();
         for (String name : request.query().names()) {
             List<String> values = request.query().all(name);
             (values.isEmpty() ? List.of("true") : values).forEach(arguments.putArray(name)::add);
@@ -123,32 +109,7 @@ public final class Api implements HttpService {
         return arguments;
     }
 
-    /// The JSON object of a POST, whatever its content type says: `curl -d` calls it a form.
-    public static ObjectNode body(ServerRequest request, int bytesMax) throws IOException {
-        if (!request.query().isEmpty()) {
-            throw new Problem(400, "POST takes its arguments as a JSON object in the body, not in the URL");
-        }
-        if (!request.content().hasEntity()) {
-            return JSON.createObjectNode();
-        }
-        try (InputStream in = request.content().inputStream()) {
-            byte[] bytes = in.readNBytes(bytesMax + 1);
-            if (bytes.length > bytesMax) {
-                throw new Problem(413, "the body has more than " + bytesMax + " bytes");
-            }
-            JsonNode body = JSON.readTree(bytes);
-            if (body instanceof ObjectNode object) {
-                return object;
-            }
-            throw new Problem(400, "the body is not a JSON object");
-        } catch (JsonProcessingException e) {
-            throw new Problem(400, "the body is not JSON: " + e.getOriginalMessage());
-        } catch (CharConversionException _) {
-            throw new Problem(400, "the body is not JSON in UTF-8");
-        }
-    }
-
     private static void send(ServerResponse response, Object value) throws IOException {
-        response.header("Content-Type", "application/json").send(JSON.writeValueAsBytes(value));
+        response.header("Content-Type", "application/json").send(JsonMappers.DATA.writeValueAsBytes(value));
     }
 }

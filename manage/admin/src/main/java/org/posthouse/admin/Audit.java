@@ -20,6 +20,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.http.Peers;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.wire.JsonMappers;

@@ -13,6 +13,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.http.DeniedException;
+import org.posthouse.http.Problem;
 
 /// Decides what a caller may do and see over HTTP. [CommandRules] has the rule for each command.
 ///

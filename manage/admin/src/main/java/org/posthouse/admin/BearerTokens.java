@@ -15,6 +15,7 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.http.WebSession;
 
 /// Bearer tokens for scripts. One that a user made works only while that user is a cluster administrator.
 public final class BearerTokens {
@@ -113,20 +114,12 @@ public final class BearerTokens {
 
     private static boolean backed(ClusterImage image, Token token, long now) {
         return token.owner().equals(RegistryTable.NOBODY)
-                ? stillOperator(image, token.createdBy())
+                ? WebSession.stillOperator(image, token.createdBy())
                 : RegistryTable.owner(image, token.owner())
                         .filter(user -> user.enabled()
                                 && !user.needsBind()
                                 && Roles.of(image, user, now).equals(Grant.ALL))
                         .isPresent();
-    }
-
-    /// Whether an operator has been neither evicted nor restricted.
-    static boolean stillOperator(ClusterImage image, String peer) {
-        return image.certificates()
-                .outsider(peer)
-                .map(known -> !known.evicted() && known.peer().equals(peer))
-                .orElse(true);
     }
 
     private static Stream<Token> named(ClusterImage image, String name) {

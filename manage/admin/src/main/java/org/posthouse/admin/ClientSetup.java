@@ -13,6 +13,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.http.Problem;
 import org.posthouse.wire.TextFile;
 
 /// Tells mail programs their settings, without sign-in. It never looks an address up.

@@ -37,6 +37,7 @@ import org.posthouse.compliance.RetentionRule;
 import org.posthouse.compliance.UserSet;
 import org.posthouse.delivery.senders.SenderTable;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.http.DeniedException;
 
 /// What a caller may do to the image and see of it. The rules look at the cluster's own commands, whose addresses are
 /// canonical, so they hold however an operation spells or finds its arguments.

@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.posthouse.http.Problem;
 import org.posthouse.wire.LogText;
 
 /// Checks arguments and permissions, and runs each operation inside the [Guard], on a platform thread: one that

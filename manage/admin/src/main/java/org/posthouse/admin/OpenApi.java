@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operation.Parameter;
+import org.posthouse.http.ProblemType;
 
 /// Describes the API in OpenAPI 3.0: the fixed routes of `openapi.json`, and a path for each operation.
 final class OpenApi {

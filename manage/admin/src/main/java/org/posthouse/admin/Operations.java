@@ -2,10 +2,14 @@ package org.posthouse.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetAddress;
 import java.util.List;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.http.OwnOperations;
+import org.posthouse.http.Problem;
 
 /// What the commands do, behind the [Guard]. Each method fails by throwing a [Problem].
-public interface Operations {
+public interface Operations extends OwnOperations {
     /// All that are offered.
     List<Operation> all();
 
@@ -22,6 +26,12 @@ public interface Operations {
     /// @param arguments by [Operation.Parameter#name]; numbers and booleans may be strings, as forms send them
     /// @return what the command prints with `--json`; for one without, `{"done": true, "message": TEXT}`
     JsonNode run(Caller caller, String name, ObjectNode arguments);
+
+    @Override
+    default JsonNode runOwn(String user, InetAddress client, String name, ObjectNode arguments) {
+        return run(
+                new Caller(user, Role.SELF, List.of(Addresses.domain(user)), client.getHostAddress()), name, arguments);
+    }
 
     /// Starts an operation in the background.
     Task start(Caller caller, String name, ObjectNode arguments);

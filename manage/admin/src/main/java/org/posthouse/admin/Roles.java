@@ -7,6 +7,7 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.http.SecondFactors;
 
 /// Who has which role. A user has one at most.
 public final class Roles {

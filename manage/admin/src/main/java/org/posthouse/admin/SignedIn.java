@@ -2,6 +2,7 @@ package org.posthouse.admin;
 
 import java.util.Optional;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.http.WebSession;
 
 /// Whose browser sends a request.
 ///

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.posthouse.admin.Task.State;
+import org.posthouse.http.Problem;
 import org.posthouse.wire.Pem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

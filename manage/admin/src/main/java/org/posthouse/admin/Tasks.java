@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.posthouse.admin.Task.State;
+import org.posthouse.http.Problem;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.jobs.JobRunner.Lane;
 import org.posthouse.link.Link;

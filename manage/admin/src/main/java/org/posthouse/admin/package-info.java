@@ -3,7 +3,4 @@
 /// A request passes [HttpServer], [Api] and [GuardedOperations], which checks it and runs a command of the command
 /// line inside the [Guard]. [Access] says who the caller is, and [Audit] records what they change. [Tasks] are kept
 /// in memory and `tasks.json`; roles, tokens and sessions in the registry; the audit log in `audit/` of each node.
-///
-/// People sign in by [SignIn] for the console, and by [WebmailSignIn] for their mail, there also by an
-/// [OpenIdFlow].
 package org.posthouse.admin;

@@ -2,7 +2,6 @@ package org.posthouse.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -15,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.change.Change;
@@ -27,9 +29,15 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.StoredPassword;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.http.Sealing;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
+import org.posthouse.link.LinkServices;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.ScramSalt;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
 
 /// Two nodes that share an image with the real decisions, and a clock. They tell each other what links would carry.
 final class AccessCluster implements InstantSource, Sealing {
@@ -53,7 +61,7 @@ final class AccessCluster implements InstantSource, Sealing {
     volatile boolean quorum = true;
     Runnable beforeNextSubmit = () -> {};
     private volatile Instant now = Instant.parse("2026-06-01T12:00:00Z");
-    private final Map<String, Access> nodes = new HashMap<>();
+    private final Map<String, LinkServices> nodes = new HashMap<>();
 
     AccessCluster(Path folder) {
         var storage = new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of());
@@ -72,7 +80,9 @@ final class AccessCluster implements InstantSource, Sealing {
         Audit audit = new Audit(folder, Audit.SHELF_BYTES_MAX, List::of, this);
         n1 = new Access(new View("n2"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
         n2 = new Access(new View("n1"), directory, this, audit, LIMITS, this, () -> millis() * 1_000_000);
-        nodes.putAll(Map.of("n1", n1, "n2", n2));
+        nodes.putAll(Map.of("n1", new LinkServices(), "n2", new LinkServices()));
+        n1.web().register(nodes.get("n1"));
+        n2.web().register(nodes.get("n2"));
     }
 
     Reply decide(Command command) {
@@ -121,7 +131,7 @@ final class AccessCluster implements InstantSource, Sealing {
         return seal(kind, sealed);
     }
 
-    private final class View implements ClusterView {
+    private final class View implements LocalNode {
         private final String other;
 
         View(String other) {
@@ -129,7 +139,7 @@ final class AccessCluster implements InstantSource, Sealing {
         }
 
         @Override
-        public String node() {
+        public String name() {
             return "beside-" + other;
         }
 
@@ -139,17 +149,57 @@ final class AccessCluster implements InstantSource, Sealing {
         }
 
         @Override
-        public ClusterImage currentImage() throws IOException {
+        public ClusterImage newestImage(Duration within) throws IOException {
             return newest();
         }
 
         @Override
-        public JsonNode status() {
+        public Path folder() {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public Reply submit(Command command) throws IOException {
+        public void onImage(Consumer<ClusterImage> listener) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean coordinates() {
+            return true;
+        }
+
+        @Override
+        public boolean stopped() {
+            return false;
+        }
+
+        @Override
+        public Optional<MailStore> store(String virtualServer) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Calls calls() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public TrustedClock clock() {
+            return TrustedClock.system();
+        }
+
+        @Override
+        public RandomGenerator random() {
+            return new SecureRandom();
+        }
+
+        @Override
+        public Background background() {
+            return Background.system();
+        }
+
+        @Override
+        public Reply submit(Command command, Duration within) throws IOException {
             newest();
             Runnable first = beforeNextSubmit;
             beforeNextSubmit = () -> {};
@@ -158,8 +208,9 @@ final class AccessCluster implements InstantSource, Sealing {
         }
 
         @Override
-        public List<Link> links() {
-            return List.of(new DirectLink(nodes.get(other).memory));
+        public List<Link> peers() {
+            return List.of(
+                    new DirectLink(nodes.get(other).service("sign-in-memory").orElseThrow()));
         }
     }
 }

@@ -10,9 +10,12 @@ import static org.posthouse.admin.AccessCluster.HERE;
 import static org.posthouse.admin.AccessCluster.PASSWORD;
 import static org.posthouse.admin.AccessCluster.THERE;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,6 +29,9 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.directory.Directory;
+import org.posthouse.http.Account;
+import org.posthouse.http.Totp;
+import org.posthouse.http.WebSession;
 import org.posthouse.login.Secret;
 import org.posthouse.testkit.Wait;
 
@@ -41,11 +47,11 @@ class AccessTest {
     }
 
     private String signIn(String user) throws IOException {
-        return cluster.n1.signIn().withPassword(user, PASSWORD, HERE).secret();
+        return cluster.n1.web().signIn().withPassword(user, PASSWORD, HERE).secret();
     }
 
     private String signIn(Access node, String code) throws IOException {
-        return node.signIn().withCode(signIn(ANN), code, HERE).orElseThrow();
+        return node.web().signIn().withCode(signIn(ANN), code, HERE).orElseThrow();
     }
 
     /// Always by the other node.
@@ -54,7 +60,7 @@ class AccessTest {
     }
 
     private Account account() {
-        return new Account(cluster.n1, null, cluster.user(ANN), HERE);
+        return new Account(cluster.n1.web(), null, cluster.user(ANN), HERE);
     }
 
     private Account.Enrolled enrol() throws IOException {
@@ -79,15 +85,6 @@ class AccessTest {
     }
 
     @Test
-    void codesAreThoseOfRfc6238() {
-        assertThat(Stream.of(59L, 1111111109L, 1111111111L, 1234567890L, 2000000000L, 20000000000L)
-                        .map(seconds -> KEY.code(seconds * 1000)))
-                .containsExactly("287082", "081804", "050471", "005924", "279037", "353130");
-        assertThat(KEY.step("287 082", 89_000)).hasValue(1);
-        assertThat(KEY.step("287082", 90_000)).isEmpty();
-    }
-
-    @Test
     void aSessionEndsBySignOutTimeOrANewPassword() throws IOException {
         String first = signIn(" Ann@Example.ORG");
         String second = signIn(ANN);
@@ -95,7 +92,7 @@ class AccessTest {
         assertThat(role(eva)).contains(Role.USER);
         assertThat(Stream.of("", ".", "%%", first + "a").map(this::role)).containsOnly(Optional.empty());
 
-        cluster.n1.signIn().signOut(first);
+        cluster.n1.web().signIn().signOut(first);
         cluster.pass(Duration.ofHours(1));
         assertThat(role(first)).isEmpty();
         assertThat(role(eva)).isEmpty();
@@ -104,20 +101,19 @@ class AccessTest {
         cluster.run(new Command.SetPassword(ANN, "other"));
         assertThat(role(second)).isEmpty();
         cluster.n1.sweep(true);
-        assertThat(WebSession.TABLE.all(cluster.image)).as("after the sweep").isEmpty();
+        assertThat(WebSession.all(cluster.image)).as("after the sweep").isEmpty();
     }
 
     @Test
     void signInsAndSessionsAreBoundedAndNobodyEndsAnothers() throws IOException {
         for (int i = 0; i < 60; i++) {
-            assertThat(cluster.n1.signIn().checkPassword(EVA, PASSWORD, HERE).address())
-                    .isEqualTo(EVA);
+            assertThat(signIn(EVA)).isNotEmpty();
         }
         assertThatThrownBy(() -> signIn(EVA)).hasMessageContaining("too many");
         for (int i = 0; i < 12; i++) {
             signIn(BOB);
         }
-        List<WebSession> all = WebSession.list(cluster.image, cluster.millis());
+        List<WebSession> all = WebSession.of(cluster.image, cluster.user(BOB), cluster.millis());
         assertThat(all).hasSize(10);
         assertThatThrownBy(() -> account().endSession(all.getFirst().id())).hasMessageContaining("no session");
     }
@@ -125,10 +121,10 @@ class AccessTest {
     @Test
     void wrongPasswordsShutOutOneAddressOnAllNodes() throws IOException {
         for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> cluster.n2.signIn().withPassword(ANN, "guess", THERE))
+            assertThatThrownBy(() -> cluster.n2.web().signIn().withPassword(ANN, "guess", THERE))
                     .hasMessageContaining("wrong");
         }
-        assertThatThrownBy(() -> cluster.n1.signIn().withPassword(ANN, PASSWORD, THERE))
+        assertThatThrownBy(() -> cluster.n1.web().signIn().withPassword(ANN, PASSWORD, THERE))
                 .hasMessageContaining("too many");
         assertThat(role(signIn(ANN))).isPresent();
     }
@@ -153,7 +149,7 @@ class AccessTest {
         String begun = signIn(ANN);
         cluster.beforeNextSubmit =
                 () -> assertThatCode(() -> signIn(cluster.n2, code())).doesNotThrowAnyException();
-        assertThatThrownBy(() -> cluster.n1.signIn().withCode(begun, code(), HERE))
+        assertThatThrownBy(() -> cluster.n1.web().signIn().withCode(begun, code(), HERE))
                 .hasMessageContaining("just been used");
     }
 
@@ -175,7 +171,8 @@ class AccessTest {
         cluster.quorum = false;
 
         String during = signIn(cluster.n1, code());
-        String byLink = cluster.n1.signIn().withLink(cluster.n2.signIn().link("operator:admin"), HERE);
+        String byLink =
+                cluster.n1.web().signIn().withLink(cluster.n2.web().signIn().link("operator:admin"), HERE);
         assertThat(Stream.of(during, byLink, enrolled.session()).map(this::role))
                 .containsOnly(Optional.of(Role.READ_ONLY));
         assertThat(cluster.n2.bearer(token, HERE).map(Caller::role)).contains(Role.READ_ONLY);
@@ -191,7 +188,8 @@ class AccessTest {
 
     @Test
     void aStartingNodeJudgesNoPasswordOrSessionAndCountsNoFailure() throws IOException {
-        String session = cluster.n1.signIn().withPassword(BOB, PASSWORD, HERE).secret();
+        String session =
+                cluster.n1.web().signIn().withPassword(BOB, PASSWORD, HERE).secret();
         ClusterImage image = cluster.image;
         cluster.image = ClusterImage.EMPTY;
         cluster.quorum = false;
@@ -202,20 +200,21 @@ class AccessTest {
 
         cluster.image = image;
         cluster.quorum = true;
-        Wait.until("the quorum is noticed", () -> cluster.n1.reader.read().quorum());
+        Wait.until(
+                "the quorum is noticed", () -> cluster.n1.web().reader().read().quorum());
         assertThat(signIn(BOB)).isNotEmpty();
     }
 
     @Test
     void aLinkWorksOnceDespiteTheRulesUntilItsOperatorIsEvicted() throws IOException {
         cluster.run(UpdateRegistry.of("", new AccessRules(List.of("10.0.0.0/8"), true).write()));
-        String link = cluster.n1.signIn().link("operator:olga");
+        String link = cluster.n1.web().signIn().link("operator:olga");
         String token = token("operator:olga");
         assertThat(role(link)).isEmpty();
 
-        String session = cluster.n2.signIn().withLink(link, HERE);
+        String session = cluster.n2.web().signIn().withLink(link, HERE);
         assertThat(role(session)).contains(Role.CLUSTER);
-        assertThatThrownBy(() -> cluster.n1.signIn().withLink(link, HERE)).hasMessageContaining("has been used");
+        assertThatThrownBy(() -> cluster.n1.web().signIn().withLink(link, HERE)).hasMessageContaining("has been used");
         assertThatThrownBy(() -> cluster.n1.bearer(token, HERE)).hasMessageContaining("allowed networks");
 
         cluster.run(new AccessCommand.EvictOutsider("operator:olga"));
@@ -268,7 +267,7 @@ class AccessTest {
         assertThatThrownBy(() -> account().addAppPassword("guess", "phone")).hasMessageContaining("wrong");
         String phone = account().addAppPassword(PASSWORD, "Phone");
         String laptop = account().addAppPassword(PASSWORD, "laptop");
-        assertThatThrownBy(() -> cluster.n1.signIn().withPassword(ANN, phone, HERE))
+        assertThatThrownBy(() -> cluster.n1.web().signIn().withPassword(ANN, phone, HERE))
                 .hasMessageContaining("wrong");
         assertThat(opensMail(PASSWORD)).isTrue();
 
@@ -280,6 +279,40 @@ class AccessTest {
 
         cluster.run(new Command.SetPassword(ANN, "other"));
         assertThat(opensMail(laptop)).isFalse();
+    }
+
+    @Test
+    void anOwnPageRunsOperationsAsTheUserAndNeverInTheirRole() {
+        List<Caller> callers = new ArrayList<>();
+        Operations operations = new Operations() {
+            @Override
+            public JsonNode run(Caller caller, String name, ObjectNode arguments) {
+                callers.add(caller);
+                return arguments;
+            }
+
+            @Override
+            public List<Operation> all() {
+                return List.of();
+            }
+
+            @Override
+            public Task start(Caller caller, String name, ObjectNode arguments) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public Task task(Caller caller, String id) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public List<Task> tasks(Caller caller) {
+                return List.of();
+            }
+        };
+        new Account(cluster.n1.web(), operations, cluster.user(ANN), HERE).stopForwarding();
+        assertThat(callers).containsExactly(new Caller(ANN, Role.SELF, List.of("example.org"), HERE.getHostAddress()));
     }
 
     @Test

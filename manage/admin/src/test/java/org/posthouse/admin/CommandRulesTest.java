@@ -23,6 +23,7 @@ import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.delivery.senders.SenderTable;
+import org.posthouse.http.DeniedException;
 
 class CommandRulesTest {
     private static final Caller DOMAIN = new Caller("dan@example.org", Role.DOMAIN, List.of("example.org"), "");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.admin.Operation.Kind;
 import org.posthouse.admin.Operation.Parameter;
 import org.posthouse.admin.Task.State;
+import org.posthouse.http.Problem;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;

@@ -17,9 +17,13 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.admin.WebmailSignIn.Browser;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UpdateRegistry;
+import org.posthouse.http.Account;
+import org.posthouse.http.Totp;
+import org.posthouse.http.WebSession;
+import org.posthouse.http.WebmailSignIn;
+import org.posthouse.http.WebmailSignIn.Browser;
 
 class WebmailSignInTest {
     private static final Browser AWAY = new Browser(THERE, "", false);
@@ -33,19 +37,20 @@ class WebmailSignInTest {
     }
 
     private String signIn(Browser browser) throws IOException {
-        return cluster.n1.webmail().withPassword(ANN, PASSWORD, browser).secret();
+        return cluster.n1.web().webmail().withPassword(ANN, PASSWORD, browser).secret();
     }
 
     /// Always by the other node.
     private boolean opensMail(String secret) {
-        return cluster.n2.webmail().find(secret).isPresent();
+        return cluster.n2.web().webmail().find(secret).isPresent();
     }
 
     @Test
     void aSessionOpensMailFromAnyNetworkAndNeverTheConsole() throws IOException {
         cluster.run(UpdateRegistry.of("", new AccessRules(List.of("192.0.2.0/24"), true).write()));
         String mail = signIn(AWAY);
-        String console = cluster.n1.signIn().withPassword(ANN, PASSWORD, HERE).secret();
+        String console =
+                cluster.n1.web().signIn().withPassword(ANN, PASSWORD, HERE).secret();
         assertThat(opensMail(mail)).isTrue();
         assertThat(cluster.n2.session(mail, HERE)).isEmpty();
         assertThat(opensMail(console)).isFalse();
@@ -56,27 +61,27 @@ class WebmailSignInTest {
 
     @Test
     void onlyAUserWithoutARoleTradesTheConsoleForMail() throws IOException {
-        WebmailSignIn webmail = cluster.n1.webmail();
-        String ann = cluster.n1.signIn().withPassword(ANN, PASSWORD, HERE).secret();
+        WebmailSignIn webmail = cluster.n1.web().webmail();
+        String ann = cluster.n1.web().signIn().withPassword(ANN, PASSWORD, HERE).secret();
         assertThat(webmail.insteadOfConsole(ann, AWAY)).isEmpty();
         assertThat(cluster.n2.session(ann, HERE)).isPresent();
         assertThat(webmail.onlyReadsMail(signIn(AWAY))).isFalse();
 
-        String bob = cluster.n1.signIn().withPassword(BOB, PASSWORD, HERE).secret();
+        String bob = cluster.n1.web().signIn().withPassword(BOB, PASSWORD, HERE).secret();
         assertThat(webmail.onlyReadsMail(bob)).isFalse();
         assertThat(webmail.onlyReadsMail(webmail.insteadOfConsole(bob, AWAY).orElseThrow()))
                 .isTrue();
         assertThat(cluster.n2.session(bob, HERE)).isEmpty();
 
         Totp key = Totp.draw();
-        new Account(cluster.n1, null, cluster.user(BOB), HERE)
+        new Account(cluster.n1.web(), null, cluster.user(BOB), HERE)
                 .addSecondFactor(PASSWORD, key, key.code(cluster.millis()));
         String beforeCode =
-                cluster.n1.signIn().withPassword(BOB, PASSWORD, HERE).secret();
+                cluster.n1.web().signIn().withPassword(BOB, PASSWORD, HERE).secret();
         assertThat(webmail.insteadOfConsole(beforeCode, AWAY)).isEmpty();
 
         cluster.run(new Command.DeleteResource("vs1", "webmail"));
-        String eva = cluster.n1.signIn().withPassword(EVA, PASSWORD, HERE).secret();
+        String eva = cluster.n1.web().signIn().withPassword(EVA, PASSWORD, HERE).secret();
         assertThat(webmail.insteadOfConsole(eva, AWAY)).isEmpty();
     }
 
@@ -103,12 +108,12 @@ class WebmailSignInTest {
     @Test
     void thePasswordAloneOpensNothingOfWhoHasASecondFactor() throws IOException {
         Totp key = Totp.draw();
-        new Account(cluster.n1, null, cluster.user(ANN), HERE)
+        new Account(cluster.n1.web(), null, cluster.user(ANN), HERE)
                 .addSecondFactor(PASSWORD, key, key.code(cluster.millis()));
         cluster.pass(Duration.ofSeconds(30));
         String code = key.code(cluster.millis());
         String begun = signIn(AWAY);
-        WebmailSignIn other = cluster.n2.webmail();
+        WebmailSignIn other = cluster.n2.web().webmail();
         assertThat(opensMail(begun)).isFalse();
         assertThatThrownBy(() -> other.withCode(begun, "guess", AWAY)).hasMessageContaining("wrong");
         assertThat(opensMail(other.withCode(begun, code, AWAY).orElseThrow())).isTrue();
@@ -121,10 +126,12 @@ class WebmailSignInTest {
         String secret = signIn(AWAY);
         cluster.quorum = false;
         assertThat(opensMail(secret)).isTrue();
-        assertThat(cluster.n2.reader.lost()).as("the coordinator was asked").isFalse();
+        assertThat(cluster.n2.web().reader().lost())
+                .as("the coordinator was asked")
+                .isFalse();
         assertThatThrownBy(() -> opensMail(secret + "a")).hasMessageContaining("no quorum");
         assertThatThrownBy(() -> signIn(AWAY)).hasMessageContaining("no quorum");
-        cluster.n1.webmail().signOut(secret);
+        cluster.n1.web().webmail().signOut(secret);
         assertThat(opensMail(secret)).isFalse();
 
         cluster.quorum = true;
@@ -134,7 +141,7 @@ class WebmailSignInTest {
 
     @Test
     void onlyAFreshSignInAtTheProviderStandsInForThePassword() {
-        var account = new Account(cluster.n1, null, cluster.user(ANN), HERE);
+        var account = new Account(cluster.n1.web(), null, cluster.user(ANN), HERE);
         for (boolean byOpenId : List.of(true, false)) {
             long started = cluster.millis() - (byOpenId ? Duration.ofMinutes(11).toMillis() : 0);
             var session = new WebSession("", WebSession.Stage.WEBMAIL, ANN, 0, "", started, 0, "", byOpenId);
@@ -146,8 +153,8 @@ class WebmailSignInTest {
     @Test
     void twoNodesThatDrawTheSigningKeyAtOnceHaveTheSame() throws IOException {
         byte[][] first = new byte[1][];
-        cluster.beforeNextSubmit =
-                () -> assertThatCode(() -> first[0] = cluster.n2.signingKey()).doesNotThrowAnyException();
-        assertThat(cluster.n1.signingKey()).hasSize(40).isEqualTo(first[0]);
+        cluster.beforeNextSubmit = () ->
+                assertThatCode(() -> first[0] = cluster.n2.web().signingKey()).doesNotThrowAnyException();
+        assertThat(cluster.n1.web().signingKey()).hasSize(40).isEqualTo(first[0]);
     }
 }

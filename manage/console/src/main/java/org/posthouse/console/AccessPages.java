@@ -14,8 +14,8 @@ import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
 import org.posthouse.admin.Roles;
 import org.posthouse.admin.Unconfirmed;
-import org.posthouse.admin.WebSession;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.http.WebSession;
 
 /// Roles, tokens and the audit log; it also registers the pages for signing in and people's own.
 public record AccessPages(ClusterView cluster, Operations operations, Access access) implements HttpService {
@@ -29,7 +29,7 @@ public record AccessPages(ClusterView cluster, Operations operations, Access acc
     @Override
     public void routing(HttpRules rules) {
         PageRoutes routes = new PageRoutes(rules, cluster, operations, new SessionCookie(access)::caller);
-        new SignInPages(access.signIn(), access.webmail()).register(routes);
+        new SignInPages(access.web().signIn(), access.web().webmail()).register(routes);
         new AccountPages(routes, access).register();
         routes.get(ROLES, Permission.VIEW_AUDIT, this::roles);
         routes.post(ROLES + "/grant", change(ROLES, "role grant", "user", "role", "domain"));

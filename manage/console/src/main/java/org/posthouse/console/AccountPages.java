@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.admin.Access;
-import org.posthouse.admin.Account;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.ClientSettings;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.SecondFactors;
 import org.posthouse.admin.SignedIn;
-import org.posthouse.admin.Totp;
-import org.posthouse.admin.WebSession;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.AppPassword;
+import org.posthouse.http.Account;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
+import org.posthouse.http.SecondFactors;
+import org.posthouse.http.Totp;
+import org.posthouse.http.WebSession;
 
 /// People's own pages.
 record AccountPages(PageRoutes routes, Access access) {
@@ -121,7 +121,7 @@ record AccountPages(PageRoutes routes, Access access) {
             try {
                 page.serve(
                         visit,
-                        new Account(access, routes.operations(), user.get(), HttpServer.client(visit.request())));
+                        new Account(access.web(), routes.operations(), user.get(), HttpServer.client(visit.request())));
             } catch (IllegalArgumentException e) {
                 throw new Problem(400, e.getMessage());
             }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.posthouse.admin.Account;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Account;
+import org.posthouse.http.Problem;
 
 /// Receives the forms of `action.jte`: runs the operation that a form names, and goes on to a page.
 final class Actions {

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Problem;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.http.Problem;
 import org.posthouse.transport.DomainFooter;
 
 /// Aliases, forwards, lists and domains.

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.monitoring.Alert;
 import org.posthouse.monitoring.Receiver;
 

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Problem;
 import org.posthouse.cluster.directory.DirectoryImage.Domain;
+import org.posthouse.http.Problem;
 
 /// A domain's DNS records. The page shows at once, and then fetches the check, which waits for name servers.
 record DnsPages(ClusterView cluster) {

@@ -8,11 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Problem;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.flow.Connector;
+import org.posthouse.http.Problem;
 
 /// Connectors, footers, journaling and the settings of mail flow.
 record FlowPages(ClusterView cluster) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operations;
-import org.posthouse.admin.Problem;
 import org.posthouse.admin.Task;
+import org.posthouse.http.Problem;
 
 /// A task that a form started. The URL of its page holds the form's fields and the task's id, so any node can show
 /// it, and loading it again runs nothing.

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// Legal holds. Listing them is audited, so these pages are not live.
 final class HoldPages {

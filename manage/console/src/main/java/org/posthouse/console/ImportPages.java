@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.posthouse.admin.Operations;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// Many users at once. The browser sends the file for the preview and again to apply it, so no node has to keep it.
 record ImportPages(Operations operations) {

@@ -9,7 +9,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// Server-sent events that tell a page when to fetch itself again. Each carries only the console's version, so a
 /// stream has no state, and any node can take over from one that died.

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.admin.Operations;
-import org.posthouse.admin.Problem;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.http.Problem;
 
 /// Searching, reading and removing users' mail. Each operation is audited, so no page here is live.
 record MailSearchPages(ClusterView cluster, Operations operations) {

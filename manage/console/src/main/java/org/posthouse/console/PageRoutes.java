@@ -9,10 +9,10 @@ import java.util.function.Function;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.DeniedException;
 import org.posthouse.admin.Operations;
 import org.posthouse.admin.Permission;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.DeniedException;
+import org.posthouse.http.Problem;
 
 /// Where pages are registered, and the one place that turns their failures into answers.
 ///

@@ -2,7 +2,7 @@ package org.posthouse.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// An operation's result, which lacks the part of any virtual server that did not answer.
 ///

@@ -11,13 +11,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Problem;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.directory.Delegates;
+import org.posthouse.http.Problem;
 
 /// Users: the list and each one's page, read from this node's image.
 record PeoplePages(ClusterView cluster, UsageLookup usage) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Problem;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.http.Problem;
 
 /// Sieve scripts: a user's, and the administrators'.
 record RulePages(ClusterView cluster) {

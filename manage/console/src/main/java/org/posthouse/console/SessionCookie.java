@@ -6,9 +6,9 @@ import io.helidon.webserver.http.ServerRequest;
 import java.util.Optional;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Caller;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.Problem;
 import org.posthouse.admin.SignedIn;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
 
 /// The browser's side of a session.
 public record SessionCookie(Access access) {

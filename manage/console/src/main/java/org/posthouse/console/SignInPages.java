@@ -3,9 +3,9 @@ package org.posthouse.console;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import org.posthouse.admin.HttpServer;
-import org.posthouse.admin.SignIn;
-import org.posthouse.admin.WebmailSignIn;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.SignIn;
+import org.posthouse.http.WebmailSignIn;
 
 /// Signing in and out. With the field `mail`, which a visitor of `/` brings, a user without a role goes on to webmail.
 record SignInPages(SignIn signIn, WebmailSignIn webmail) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.posthouse.admin.ClusterView;
-import org.posthouse.admin.Problem;
 import org.posthouse.agent.Hazards;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.agent.StatusReport.FrontEndStatus;
@@ -16,6 +15,7 @@ import org.posthouse.agent.StatusReport.ServerStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.NodeState;
+import org.posthouse.http.Problem;
 import org.posthouse.monitoring.Activity;
 
 /// The cluster at the moment of a request, with virtual servers by the names that operators know.

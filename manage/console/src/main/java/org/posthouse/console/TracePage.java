@@ -10,7 +10,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 
 /// What became of messages. It shows addresses and Message-IDs, never subjects or content.
 final class TracePage {

@@ -24,11 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.admin.Caller;
-import org.posthouse.admin.HttpServer;
 import org.posthouse.admin.Permission;
-import org.posthouse.admin.Problem;
 import org.posthouse.admin.SignedIn;
 import org.posthouse.cluster.WebResource;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
 
 /// One request of a browser, and its answer.
 final class Visit {

@@ -34,7 +34,6 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.link.Link;
 import org.posthouse.mailstore.segments.ScrubStatus;
 
 /// An image changed by the coordinator's own rules, and the status that goes with it. Nothing runs.
@@ -77,8 +76,7 @@ final class FakeCluster implements ClusterView {
                 .toList()));
     }
 
-    @Override
-    public Reply submit(Command command) {
+    Reply submit(Command command) {
         Decision decision = Coordinator.decide(image, command, System.currentTimeMillis());
         assertThat(decision.reply().accepted()).as(decision.reply().message()).isTrue();
         apply(decision.events().toArray(Event[]::new));
@@ -192,10 +190,5 @@ final class FakeCluster implements ClusterView {
     @Override
     public ClusterImage currentImage() {
         return image;
-    }
-
-    @Override
-    public List<Link> links() {
-        return List.of();
     }
 }

@@ -6,12 +6,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.posthouse.admin.Access;
 import org.posthouse.admin.Audit;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.Sealing;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.directory.Directory;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
+import org.posthouse.http.Problem;
+import org.posthouse.http.Sealing;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkServices;
@@ -35,7 +36,7 @@ public final class NodeAccess implements Sealing, LinkService {
 
     /// @param directory without app passwords
     public NodeAccess(
-            ServingNode node, NodeAgent agent, Audit audit, Directory directory, Secrets secrets, AccessFile limits) {
+            LocalNode node, NodeAgent agent, Audit audit, Directory directory, Secrets secrets, AccessFile limits) {
         this.agent = agent;
         this.secrets = secrets;
         this.access = new Access(
@@ -50,7 +51,7 @@ public final class NodeAccess implements Sealing, LinkService {
 
     /// Its upkeep ends with the agent.
     public Access start(LinkServices services) {
-        access.register(services);
+        access.web().register(services);
         services.register(LINK, LinkServices::operators, this);
         Thread.ofPlatform().daemon().name("access-upkeep").start(() -> {
             LockSupport.parkNanos(UPKEEP_EVERY.toNanos());
@@ -92,7 +93,7 @@ public final class NodeAccess implements Sealing, LinkService {
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
         try {
-            return access.signIn().link(from.peer()).getBytes(StandardCharsets.US_ASCII);
+            return access.web().signIn().link(from.peer()).getBytes(StandardCharsets.US_ASCII);
         } catch (Problem e) {
             throw new IOException(e.getMessage(), e);
         }

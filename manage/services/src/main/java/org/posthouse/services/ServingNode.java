@@ -9,14 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.posthouse.admin.ClusterView;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Reply;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
 import org.posthouse.link.LinkServices;
@@ -67,13 +64,6 @@ public final class ServingNode implements ClusterView {
         return status.get();
     }
 
-    @Override
-    public Reply submit(Command command) throws IOException {
-        Reply reply = agent.submit(new Command.Request(UUID.randomUUID().toString(), command), DEADLINE);
-        catchUp();
-        return reply;
-    }
-
     /// Waits until this node has applied what the cluster has decided.
     public void catchUp() {
         try {
@@ -83,7 +73,7 @@ public final class ServingNode implements ClusterView {
         }
     }
 
-    @Override
+    /// Returns the standing links to the other nodes.
     public List<Link> links() {
         return agent.links().standing();
     }

@@ -7,7 +7,7 @@ import io.helidon.webserver.http.HttpRules;
 import io.helidon.webserver.http.HttpService;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import org.posthouse.admin.Problem;
+import org.posthouse.http.Problem;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.scheduling.share.CalendarLinks;
 

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.admin.Authorization;
-import org.posthouse.admin.DeniedException;
+import org.posthouse.http.DeniedException;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.quarantine.QuarantineFilter;
 import org.posthouse.services.flow.TraceLine;

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.posthouse.admin.DeniedException;
-import org.posthouse.admin.Problem;
-import org.posthouse.admin.ProblemType;
 import org.posthouse.calls.OwnerUnavailableException;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.http.DeniedException;
+import org.posthouse.http.Problem;
+import org.posthouse.http.ProblemType;
 import org.posthouse.link.call.CallRefusedException;
 
 /// How operations fail. An [IOException] is HTTP 409 and an [IllegalArgumentException] 400, both with exit status 1.

@@ -2,10 +2,10 @@ package org.posthouse.operations.client;
 
 import java.io.IOException;
 import java.util.Base64;
-import org.posthouse.admin.ProblemType;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.rules.ScriptRefusal;
+import org.posthouse.http.ProblemType;
 import org.posthouse.link.Link;
 import org.posthouse.services.store.ScriptService;
 import org.posthouse.services.store.TransferService;

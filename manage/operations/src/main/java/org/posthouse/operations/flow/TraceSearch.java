@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
-import org.posthouse.admin.ProblemType;
+import org.posthouse.http.ProblemType;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.flow.TraceOperations.Message;
 import org.posthouse.operations.flow.TraceOperations.Page;

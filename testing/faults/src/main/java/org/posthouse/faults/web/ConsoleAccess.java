@@ -6,9 +6,9 @@ import static org.posthouse.faults.web.ConsoleCampaign.PASSWORD;
 import static org.posthouse.faults.web.ConsoleCampaign.USER;
 
 import java.io.IOException;
-import org.posthouse.admin.Totp;
 import org.posthouse.faults.Campaign;
 import org.posthouse.faults.web.Chromium.Look;
+import org.posthouse.http.Totp;
 import org.posthouse.testkit.ImapClient;
 import org.posthouse.testkit.RunningSample;
 

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import io.helidon.common.concurrency.limits.FixedLimit;
 import io.helidon.common.context.Context;

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,50 +7,51 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.admin.QuorumReader.Read;
-import org.posthouse.admin.WebSession.Stage;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.feature.RegistryTable;
+import org.posthouse.http.QuorumReader.Read;
+import org.posthouse.http.WebSession.Stage;
 import org.posthouse.wire.TrustedClock;
 
 /// Opens, finds and ends sessions. They are in the registry; those begun without a quorum are in the nodes' memory, and
 /// are never good for more than looking.
-final class WebSessions {
+public final class WebSessions {
     private static final Duration STEP_LASTS = Duration.ofMinutes(10);
     private static final Duration ADMINISTRATOR_LASTS = Duration.ofHours(12);
     private static final Duration OTHER_LASTS = Duration.ofHours(1);
     private static final int PER_OWNER_MAX = 10;
 
-    private final ClusterView cluster;
+    private final WebAccess access;
     private final SignInMemory memory;
     private final InstantSource clock;
 
-    /// Whose session it is to be; see [WebSession].
-    record Person(String owner, String name, long generation, Role role) {
+    /// The person for whom a [WebSession] is opened.
+    record Person(String owner, String name, long generation, boolean hasRole, boolean viewsCluster) {
         static Person operator(String peer) {
-            return new Person(RegistryTable.NOBODY, peer, 0, Role.CLUSTER);
-        }
-
-        static Person of(ClusterImage image, User user) {
-            return new Person(
-                    user.storedAs(),
-                    user.address(),
-                    user.generation(),
-                    Roles.confirmed(image, user).role());
+            return new Person(RegistryTable.NOBODY, peer, 0, true, true);
         }
     }
 
-    WebSessions(ClusterView cluster, SignInMemory memory, InstantSource clock) {
-        this.cluster = cluster;
-        this.memory = memory;
+    WebSessions(WebAccess access, InstantSource clock) {
+        this.access = access;
+        this.memory = access.memory;
         this.clock = clock;
     }
 
-    Optional<WebSession> find(ClusterImage image, String secret, Stage stage) {
+    Person person(ClusterImage image, User user) {
+        return new Person(
+                user.storedAs(),
+                user.address(),
+                user.generation(),
+                access.administration.hasRole(image, user),
+                access.administration.viewsCluster(image, user));
+    }
+
+    public Optional<WebSession> find(ClusterImage image, String secret, Stage stage) {
         String key = WebSession.keyOf(secret);
         return stage.table()
                 .get(image, key)
@@ -59,7 +60,8 @@ final class WebSessions {
                         session.stage() == stage && session.valid(image, clock.millis()) && !memory.spent(key));
     }
 
-    boolean inMemory(WebSession session) {
+    /// Whether the session began without a quorum.
+    public boolean inMemory(WebSession session) {
         return memory.session(session.key()).isPresent();
     }
 
@@ -69,7 +71,7 @@ final class WebSessions {
         long now = clock.millis();
         Duration lasts = stage != Stage.SIGNED_IN
                 ? STEP_LASTS
-                : read.quorum() && person.role() != Role.USER ? ADMINISTRATOR_LASTS : OTHER_LASTS;
+                : read.quorum() && person.hasRole() ? ADMINISTRATOR_LASTS : OTHER_LASTS;
         String secret = WebSession.draw(person.owner());
         var session = new WebSession(
                 WebSession.keyOf(secret),
@@ -82,8 +84,8 @@ final class WebSessions {
                 "",
                 false);
         if (!read.quorum()) {
-            if (!person.role().permissions().contains(Permission.VIEW_CLUSTER)) {
-                throw Access.noQuorum();
+            if (!person.viewsCluster()) {
+                throw Problem.noQuorum();
             }
             memory.open(session);
             return secret;
@@ -125,9 +127,9 @@ final class WebSessions {
     }
 
     /// Removes those that were ended here without a quorum; on the coordinator also all others that are over.
-    void sweep(boolean coordinator) throws IOException {
+    public void sweep(boolean coordinator) throws IOException {
         memory.forget();
-        ClusterImage image = cluster.image();
+        ClusterImage image = access.node.image();
         List<Write> over = WebSession.all(image)
                 .filter(session -> memory.spent(session.key())
                         || (coordinator
@@ -142,7 +144,7 @@ final class WebSessions {
     }
 
     private void write(List<Write> writes) throws IOException {
-        Reply reply = cluster.submit(new UpdateRegistry(writes, ""));
+        Reply reply = access.submit(new UpdateRegistry(writes, ""));
         if (!reply.accepted()) {
             throw new Problem(
                     409, UpdateRegistry.conflict(reply) ? "that has just been used; try again" : reply.message());

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -11,9 +11,9 @@ public final class CredentialNames {
     private static final String APP_PASSWORD = "app ";
     private static final String LOGIN = "login ";
 
-    private final Access access;
+    private final WebAccess access;
 
-    CredentialNames(Access access) {
+    CredentialNames(WebAccess access) {
         this.access = access;
     }
 
@@ -25,7 +25,7 @@ public final class CredentialNames {
     /// Of a password or token that has logged a user in. Tokens of the OpenID provider, which clients renew all the
     /// time, count as the user's password.
     public String ofSecret(String address, String secret) {
-        ClusterImage image = access.cluster.image();
+        ClusterImage image = access.node.image();
         User user = image.directory().users().get(address);
         if (user == null) {
             return "";
@@ -44,7 +44,7 @@ public final class CredentialNames {
 
     /// Whether what a name stands for still logs a user in.
     public boolean valid(String address, String name) {
-        ClusterImage image = access.cluster.image();
+        ClusterImage image = access.node.image();
         User user = image.directory().users().get(address);
         if (user == null || !user.enabled()) {
             return false;

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,20 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Does something with all other nodes at once.
-final class Peers {
+public final class Peers {
     /// Of one call.
-    static final Duration DEADLINE = Duration.ofSeconds(2);
+    public static final Duration DEADLINE = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Peers.class);
 
-    interface Exchange {
+    public interface Exchange {
         void with(Link node) throws IOException;
     }
 
     private Peers() {}
 
     /// Returns when each has answered or failed.
-    static void each(List<Link> nodes, Exchange exchange) {
+    public static void each(List<Link> nodes, Exchange exchange) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Link node : nodes) {
                 threads.execute(() -> {

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.io.IOException;
 
@@ -8,7 +8,7 @@ public interface Sealing {
     enum Kind {
         /// The key of a second factor.
         TOTP,
-        /// [Access#signingKey]
+        /// [WebAccess#signingKey]
         SESSION,
         /// The secret of the [OpenIdClient].
         OIDC

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.net.InetAddress;
 import java.time.Duration;
@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
@@ -28,7 +29,7 @@ final class SignInMemory implements LinkService {
     final LoginThrottle passwords;
     final LoginThrottle codes;
 
-    private final ClusterView cluster;
+    private final LocalNode node;
     private final InstantSource clock;
     private final Map<String, WebSession> sessions = new ConcurrentHashMap<>();
     private final Map<String, Long> spentUntil = new ConcurrentHashMap<>();
@@ -41,8 +42,8 @@ final class SignInMemory implements LinkService {
         SPENT
     }
 
-    SignInMemory(ClusterView cluster, LoginThrottle.Limits limits, InstantSource clock, LongSupplier nanos) {
-        this.cluster = cluster;
+    SignInMemory(LocalNode node, LoginThrottle.Limits limits, InstantSource clock, LongSupplier nanos) {
+        this.node = node;
         this.clock = clock;
         passwords = new LoginThrottle(limits, nanos);
         codes = new LoginThrottle(CODES, nanos);
@@ -52,7 +53,7 @@ final class SignInMemory implements LinkService {
 
     /// Returns at once.
     void tell(News news, InetAddress client, String user) {
-        cluster.links().forEach(node -> node.notice(head(news, user, client.getHostAddress()), new byte[0]));
+        node.peers().forEach(peer -> peer.notice(head(news, user, client.getHostAddress()), new byte[0]));
     }
 
     Optional<WebSession> session(String key) {
@@ -82,7 +83,7 @@ final class SignInMemory implements LinkService {
             throw new Problem(503, "too many have signed in while the cluster had no quorum; try again later");
         }
         learn(head);
-        Peers.each(cluster.links(), node -> node.call(head, new byte[0], Peers.DEADLINE));
+        Peers.each(node.peers(), peer -> peer.call(head, new byte[0], Peers.DEADLINE));
     }
 
     void forget() {

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,8 +11,6 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AccessCommand;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.RandomSecrets;
@@ -26,8 +24,8 @@ public final class Account {
     private static final int RECOVERY_CODES = 8;
     private static final Duration JUST_SIGNED_IN = Duration.ofMinutes(10);
 
-    private final Access access;
-    private final Operations operations;
+    private final WebAccess access;
+    private final OwnOperations operations;
     private final User user;
     private final InetAddress client;
 
@@ -35,7 +33,7 @@ public final class Account {
     public record Enrolled(String session, List<String> recoveryCodes) {}
 
     /// @param user who is signed in
-    public Account(Access access, Operations operations, User user, InetAddress client) {
+    public Account(WebAccess access, OwnOperations operations, User user, InetAddress client) {
         this.access = access;
         this.operations = operations;
         this.user = user;
@@ -63,7 +61,7 @@ public final class Account {
         requireStrong(wanted, user.address());
         check(current);
         run("user password", own("address").put("password", wanted));
-        access.cluster.currentImage();
+        access.currentImage();
         return newSession(check(wanted));
     }
 
@@ -118,7 +116,7 @@ public final class Account {
         setForward(targets, keepCopy);
     }
 
-    static void requireJustSignedIn(Access access, WebSession session) {
+    static void requireJustSignedIn(WebAccess access, WebSession session) {
         if (!session.byOpenId() || access.now() - session.started() > JUST_SIGNED_IN.toMillis()) {
             throw new Problem(403, "sign in again to forward your mail");
         }
@@ -174,9 +172,7 @@ public final class Account {
     }
 
     private JsonNode run(String operation, ObjectNode arguments) {
-        var caller = new Caller(
-                user.address(), Role.SELF, List.of(Addresses.domain(user.address())), client.getHostAddress());
-        return operations.run(caller, operation, arguments);
+        return operations.runOwn(user.address(), client, operation, arguments);
     }
 
     private User check(String password) {
@@ -184,13 +180,7 @@ public final class Account {
     }
 
     private void submit(String what, Command... commands) throws IOException {
-        var action = AuditEntry.begin(user.address(), client.getHostAddress(), AuditEntry.OWN_PAGE, what);
-        for (Command command : commands) {
-            Reply reply = access.audit().submit(action, image(), command, () -> access.cluster.submit(command));
-            if (!reply.accepted()) {
-                throw new Problem(409, reply.message());
-            }
-        }
+        access.administration.submit(user.address(), client, what, commands);
     }
 
     /// Unless an administrator has set another password meanwhile.
@@ -203,13 +193,13 @@ public final class Account {
                 .orElseThrow(() -> new Problem(401, "sign in again"));
         return access.sessions.open(
                 new QuorumReader.Read(image, true),
-                WebSessions.Person.of(image, now),
+                access.sessions.person(image, now),
                 WebSession.Stage.SIGNED_IN,
                 client.getHostAddress(),
                 List.of());
     }
 
     private ClusterImage image() {
-        return access.cluster.image();
+        return access.node.image();
     }
 }

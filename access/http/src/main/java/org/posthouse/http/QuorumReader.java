@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -7,23 +7,23 @@ import org.posthouse.cluster.ClusterImage;
 
 /// Reads the image by which a request is judged: the newest, or without a quorum this node's own. Only the first
 /// request waits long for a quorum that is gone.
-final class QuorumReader {
+public final class QuorumReader {
     private static final long PROBE_MILLIS = 200;
     private static final long PATIENCE_MILLIS = 5000;
 
-    private final ClusterView cluster;
+    private final WebAccess access;
     private volatile boolean lost;
     private CompletableFuture<Read> probe;
 
     /// @param quorum whether the image is known to be the newest
-    record Read(ClusterImage image, boolean quorum) {}
+    public record Read(ClusterImage image, boolean quorum) {}
 
-    QuorumReader(ClusterView cluster) {
-        this.cluster = cluster;
+    QuorumReader(WebAccess access) {
+        this.access = access;
     }
 
     /// @throws Problem if this node is starting and has no image: it would know no user and no session
-    Read read() {
+    public Read read() {
         Read read = newestOrLocal();
         if (!read.quorum() && !read.image().created()) {
             throw new Problem(503, "this node is still starting; try again");
@@ -41,7 +41,7 @@ final class QuorumReader {
     }
 
     /// Whether the last attempt found no quorum.
-    boolean lost() {
+    public boolean lost() {
         return lost;
     }
 
@@ -56,7 +56,7 @@ final class QuorumReader {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        ClusterImage image = cluster.currentImage();
+                        ClusterImage image = access.currentImage();
                         lost = false;
                         return new Read(image, true);
                     } catch (IOException _) {
@@ -71,6 +71,6 @@ final class QuorumReader {
     }
 
     private Read local() {
-        return new Read(cluster.image(), false);
+        return new Read(access.node.image(), false);
     }
 }

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /// Why a request failed (RFC 9457). One that leaves a handler becomes the response.
 public final class Problem extends RuntimeException {
-    static final String MEDIA_TYPE = "application/problem+json";
+    public static final String MEDIA_TYPE = "application/problem+json";
     private static final long serialVersionUID = 1;
 
     private final int status;
@@ -46,7 +46,11 @@ public final class Problem extends RuntimeException {
         };
     }
 
-    /// Of HTTP.
+    public static Problem noQuorum() {
+        return new Problem(503, "the cluster has no quorum; try again later");
+    }
+
+    /// Returns the HTTP status.
     public int status() {
         return status;
     }

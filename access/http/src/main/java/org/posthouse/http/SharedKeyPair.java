@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -10,32 +10,30 @@ import org.posthouse.feature.RegistryTable;
 public final class SharedKeyPair {
     private static final RegistryTable<PublicHalf> TABLE = new RegistryTable<>("key-pairs", PublicHalf.class);
 
-    private final ClusterView cluster;
-    private final Sealing sealing;
+    private final WebAccess access;
     private final String name;
 
     record PublicHalf(String publicKey) {}
 
-    SharedKeyPair(ClusterView cluster, Sealing sealing, String name) {
-        this.cluster = cluster;
-        this.sealing = sealing;
+    SharedKeyPair(WebAccess access, String name) {
+        this.access = access;
         this.name = name;
     }
 
     /// Empty until it is created.
     public Optional<String> publicKey() {
-        return TABLE.get(cluster.image(), name).map(PublicHalf::publicKey);
+        return TABLE.get(access.node.image(), name).map(PublicHalf::publicKey);
     }
 
     public String privateKey() throws IOException {
-        return sealing.open(Sealing.Kind.SESSION, TABLE.secret(cluster.image(), name));
+        return access.sealing.open(Sealing.Kind.SESSION, TABLE.secret(access.node.image(), name));
     }
 
     /// Stores a pair, unless another node was quicker. Needs a quorum.
     public void create(String publicKey, String privateKey) throws IOException {
         String value = TABLE.put(name, new PublicHalf(publicKey)).value();
         var first = new UpdateRegistry.Write(
-                TABLE.name(), name, value, sealing.seal(Sealing.Kind.SESSION, privateKey), Optional.of(0L));
-        Reply _ = cluster.submit(UpdateRegistry.of("", first));
+                TABLE.name(), name, value, access.sealing.seal(Sealing.Kind.SESSION, privateKey), Optional.of(0L));
+        Reply _ = access.submit(UpdateRegistry.of("", first));
     }
 }

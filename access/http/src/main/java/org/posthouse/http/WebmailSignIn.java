@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
@@ -9,9 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.admin.QuorumReader.Read;
-import org.posthouse.admin.WebSession.Stage;
-import org.posthouse.admin.WebSessions.Person;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.WebResource;
@@ -19,14 +16,16 @@ import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.AddressClaim;
 import org.posthouse.directory.Directory;
+import org.posthouse.http.QuorumReader.Read;
+import org.posthouse.http.WebSession.Stage;
 import org.posthouse.login.AccessLog;
 import org.posthouse.wire.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The ways to a session of webmail: those of [SignIn] with its limits, or the OpenID provider. Such a session
-/// lasts long, and so carries no role: the console does not know it, and the [AccessRules] do not apply. A refusal
-/// is a [Problem].
+/// lasts long, and so carries no role: the console does not know it, and the rules for administrators' access do not
+/// apply. A refusal is a [Problem].
 public final class WebmailSignIn {
     /// The prefix keeps neighbouring hosts from setting it.
     public static final String COOKIE = "__Host-mail";
@@ -36,7 +35,7 @@ public final class WebmailSignIn {
     private static final Duration REMEMBERED_LASTS = Duration.ofDays(30);
     private static final String OPENID = "openid";
 
-    private final Access access;
+    private final WebAccess access;
     private final Directory directory;
     private final OpenIdFlow openId;
 
@@ -71,7 +70,7 @@ public final class WebmailSignIn {
     /// Whose browser sends a request.
     public record Reader(User user, WebSession session) {}
 
-    WebmailSignIn(Access access, Directory directory, OpenIdFlow openId) {
+    WebmailSignIn(WebAccess access, Directory directory, OpenIdFlow openId) {
         this.access = access;
         this.directory = directory;
         this.openId = openId;
@@ -83,7 +82,7 @@ public final class WebmailSignIn {
     /// @throws Problem if this node does not know it and may be behind: the browser is not to think it is signed
     ///     out
     public Optional<Reader> find(String secret) {
-        Optional<Reader> known = find(access.cluster.image(), secret);
+        Optional<Reader> known = find(access.node.image(), secret);
         if (known.isPresent() || secret.isEmpty() || access.memory.spent(WebSession.keyOf(secret))) {
             return known;
         }
@@ -108,7 +107,8 @@ public final class WebmailSignIn {
         }
         String client = browser.client().getHostAddress();
         return new SignIn.Begun(
-                access.sessions.open(read, Person.of(read.image(), user), Stage.CODE, client, List.of()), true);
+                access.sessions.open(read, access.sessions.person(read.image(), user), Stage.CODE, client, List.of()),
+                true);
     }
 
     /// The second step, as [SignIn#withCode].
@@ -143,7 +143,7 @@ public final class WebmailSignIn {
 
     /// Whether this is the webmail session of a user who has no role.
     public boolean onlyReadsMail(String secret) {
-        ClusterImage image = access.cluster.image();
+        ClusterImage image = access.node.image();
         return find(image, secret)
                 .filter(reader -> onlyReadsMail(image, reader.user()))
                 .isPresent();
@@ -153,13 +153,13 @@ public final class WebmailSignIn {
         VirtualServer server = image.virtualServers().get(user.virtualServer());
         return server != null
                 && WebResource.of(server)
-                && Roles.confirmed(image, user).equals(Grant.NONE)
-                && Roles.of(image, user, access.now()).equals(Grant.NONE);
+                && !access.administration.hasRole(image, user)
+                && !access.administration.hasRoleNow(image, user);
     }
 
     /// Whether there is a provider to sign in with.
     public boolean offersOpenId() {
-        return OpenIdClient.of(access.cluster.image()).isPresent();
+        return OpenIdClient.of(access.node.image()).isPresent();
     }
 
     /// Sends the browser to the provider.
@@ -180,7 +180,7 @@ public final class WebmailSignIn {
         String name;
         try {
             OpenIdClient client = client();
-            name = openId.finish(client, AddressClaim.of(client.provider(), access.cluster.image()), returned);
+            name = openId.finish(client, AddressClaim.of(client.provider(), access.node.image()), returned);
         } catch (AddressClaim.UnverifiedException e) {
             LOG.warn("Single sign-on refused: {}", e.getMessage());
             AccessLog.webLogin(AccessLog.Result.FAILED, browser.client(), OPENID, "");
@@ -226,14 +226,14 @@ public final class WebmailSignIn {
     }
 
     private OpenIdClient client() {
-        return OpenIdClient.of(access.cluster.image())
+        return OpenIdClient.of(access.node.image())
                 .orElseThrow(() -> new Problem(503, "no OpenID provider is set for webmail"));
     }
 
     private Read newest() {
         Read read = access.reader.read();
         if (!read.quorum()) {
-            throw Access.noQuorum();
+            throw Problem.noQuorum();
         }
         return read;
     }

@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,9 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import org.posthouse.admin.QuorumReader.Read;
-import org.posthouse.admin.WebSession.Stage;
-import org.posthouse.admin.WebSessions.Person;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
@@ -17,6 +14,9 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.UserRecords;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.LoginGuard;
+import org.posthouse.http.QuorumReader.Read;
+import org.posthouse.http.WebSession.Stage;
+import org.posthouse.http.WebSessions.Person;
 import org.posthouse.login.AccessLog;
 import org.posthouse.login.AccessLog.Result;
 import org.posthouse.login.LoginThrottle;
@@ -32,7 +32,7 @@ public final class SignIn {
     private static final LoginThrottle.Limits PACE = new LoginThrottle.Limits(
             60, Integer.MAX_VALUE, 60, Duration.ofSeconds(5), Duration.ZERO, Duration.ZERO, 10_000);
 
-    private final Access access;
+    private final WebAccess access;
     private final LoginThrottle pace;
 
     private final LoginGuard guard;
@@ -40,7 +40,7 @@ public final class SignIn {
     /// @param secret for the cookie
     public record Begun(String secret, boolean needsCode) {}
 
-    SignIn(Access access, LoginGuard guard, LongSupplier nanos) {
+    SignIn(WebAccess access, LoginGuard guard, LongSupplier nanos) {
         this.pace = new LoginThrottle(PACE, nanos);
         this.access = access;
 
@@ -54,7 +54,7 @@ public final class SignIn {
         boolean needsCode = SecondFactors.has(read.image(), user);
         String secret = access.sessions.open(
                 read,
-                Person.of(read.image(), user),
+                access.sessions.person(read.image(), user),
                 needsCode ? Stage.CODE : Stage.SIGNED_IN,
                 client.getHostAddress(),
                 List.of());
@@ -83,7 +83,11 @@ public final class SignIn {
             access.memory.spend(key(user, use), access.now() + CODE_REMEMBERED.toMillis());
         }
         String secret = access.sessions.complete(
-                read, step.get(), Person.of(read.image(), user), client.getHostAddress(), List.of(use.write()));
+                read,
+                step.get(),
+                access.sessions.person(read.image(), user),
+                client.getHostAddress(),
+                List.of(use.write()));
         signedIn(user.address(), client, use.mechanism());
         return Optional.of(secret);
     }
@@ -194,9 +198,6 @@ public final class SignIn {
     void signedIn(String name, InetAddress client, String mechanism, String action) {
         AccessLog.webLogin(Result.OK, client, mechanism, name);
         access.signedIn.accept(name);
-        access.audit()
-                .record(AuditEntry.begin(
-                                name, client.getHostAddress(), AuditEntry.OWN_PAGE, action + " by " + mechanism)
-                        .ended(AuditEntry.DONE, ""));
+        access.administration.record(name, client, action + " by " + mechanism);
     }
 }

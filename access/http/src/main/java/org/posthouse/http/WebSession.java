@@ -1,4 +1,4 @@
-package org.posthouse.admin;
+package org.posthouse.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ import org.posthouse.feature.RegistryTable;
 /// A browser's session, or a step towards one. It is written when it begins and when it ends, and never in between.
 ///
 /// @param key its owner and a hash of the browser's secret
-/// @param name as [Caller#name]
+/// @param name a user's address, or `operator:NAME`
 /// @param generation of the user when the password was checked
 /// @param started and `expires`: milliseconds since 1970
 /// @param browser for people: `Firefox, Linux`; `""` if it is not known
@@ -83,7 +83,8 @@ public record WebSession(
         return signedIn(Stream.of(TABLE, WEBMAIL).flatMap(table -> table.ownedBy(image, user.storedAs())), image, now);
     }
 
-    static Stream<WebSession> all(ClusterImage image) {
+    /// Returns every stored session and step, including those that are over.
+    public static Stream<WebSession> all(ClusterImage image) {
         return Stream.concat(TABLE.all(image), WEBMAIL.all(image));
     }
 
@@ -130,15 +131,23 @@ public record WebSession(
     }
 
     /// Empty for an operator, and once the user is disabled, removed, signed out or has a new password.
-    Optional<User> user(ClusterImage image) {
+    public Optional<User> user(ClusterImage image) {
         return Optional.ofNullable(image.directory().users().get(name))
                 .filter(user -> user.enabled() && user.storedAs().equals(owner()) && user.generation() <= generation);
+    }
+
+    /// Whether an operator has been neither evicted nor restricted.
+    public static boolean stillOperator(ClusterImage image, String peer) {
+        return image.certificates()
+                .outsider(peer)
+                .map(known -> !known.evicted() && known.peer().equals(peer))
+                .orElse(true);
     }
 
     boolean valid(ClusterImage image, long now) {
         return now < expires
                 && (owner().equals(RegistryTable.NOBODY)
-                        ? BearerTokens.stillOperator(image, name)
+                        ? stillOperator(image, name)
                         : user(image).isPresent());
     }
 }
