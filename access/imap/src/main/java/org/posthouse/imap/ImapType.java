@@ -119,6 +119,7 @@ public final class ImapType extends SessionType {
                 name,
                 folder,
                 context.store(),
+                node.background(),
                 () -> !context.get(FULL_TEXT) || (mailboxes(name).isEmpty() && replicaRemoved(name)));
     }
 

@@ -41,6 +41,7 @@ import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.sending.Colleagues;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkServer;
@@ -124,7 +125,8 @@ public final class WebFixture implements AutoCloseable {
         var group =
                 opened(new StorageGroup(folder.resolve("store"), memory, StoreSettings.defaults(), new Gate("test")));
         store = StoreService.openAlone(group, new LocalLog(group));
-        texts = opened(new FullText(FixtureCluster.SERVER, folder.resolve("texts"), store));
+        texts = opened(
+                new FullText(FixtureCluster.SERVER, folder.resolve("texts"), store, Background.system(), () -> false));
         texts.begin();
         pushes = opened(new FixturePushes(cluster, store));
         sending = LocalSending.of(

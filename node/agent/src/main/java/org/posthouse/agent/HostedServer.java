@@ -235,7 +235,8 @@ final class HostedServer implements AutoCloseable {
                         groupName(),
                         self,
                         List.of(LogEntries.recovered(
-                                TrustedClock.system().latest().toEpochMilli())));
+                                TrustedClock.system().latest().toEpochMilli(),
+                                around.settings().random())));
         around.remembered().hold(name, self.id().incarnation(), false);
         reopen();
     }

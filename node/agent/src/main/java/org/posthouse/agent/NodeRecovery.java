@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -188,7 +189,7 @@ public final class NodeRecovery {
         Change change = ClusterRecovery.plan(image, event, now);
         for (var each : held.entrySet()) {
             boolean clusterGroup = each.getKey().equals(ClusterImage.CLUSTER_GROUP);
-            byte[] entry = clusterGroup ? Json.bytes(change) : LogEntries.recovered(now);
+            byte[] entry = clusterGroup ? Json.bytes(change) : LogEntries.recovered(now, new SecureRandom());
             Node self = image.nodes().get(node);
             Member alone = new Member(
                     each.getValue().replica().self(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,7 +85,8 @@ class InterruptedMoveTest {
         Store(List<byte[]> survived) {
             survived.forEach(entry -> log.propose(entry).join());
             if (!survived.isEmpty()) {
-                log.propose(LogEntries.recovered(System.currentTimeMillis())).join();
+                log.propose(LogEntries.recovered(System.currentTimeMillis(), new SecureRandom()))
+                        .join();
             }
             mail = StoreService.openAlone(group, this);
         }

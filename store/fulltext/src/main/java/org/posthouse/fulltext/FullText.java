@@ -1,20 +1,24 @@
 package org.posthouse.fulltext;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import org.apache.lucene.util.BytesRef;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.AtomicFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// for it (a hundredth if no processor is idle); else half of it. It is closed as it was committed last: about a
 /// minute's work is done again.
 ///
-/// A platform thread of its own, never interrupted: that would close Lucene's files.
+/// The work runs on one heavy thread, which is never interrupted: that would close Lucene's files.
 public final class FullText implements AutoCloseable {
     private static final Duration COMMIT_EVERY = Duration.ofMinutes(1);
     private static final Duration GATHERING = Duration.ofSeconds(5);
@@ -48,8 +52,11 @@ public final class FullText implements AutoCloseable {
     private final Duration startDelay;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final IndexPace pace = new IndexPace(this::stopping);
-    private final Thread thread;
+    private final IndexPace pace;
+    private final Background background;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final AtomicBoolean begun = new AtomicBoolean();
+    private volatile CompletableFuture<Void> wake = new CompletableFuture<>();
     private volatile boolean closed;
     private volatile boolean nudged;
     private volatile boolean working;
@@ -66,25 +73,32 @@ public final class FullText implements AutoCloseable {
 
     /// @param name of the virtual server, for the log
     /// @param folder of the index; this process' own
-    public FullText(String name, Path folder, MailStore store) {
-        this(name, folder, store, () -> false);
-    }
-
     /// @param unwanted asked about once a second: whether this node is to have no index, which is then deleted
-    public FullText(String name, Path folder, MailStore store, BooleanSupplier unwanted) {
-        this(name, folder, store.bodies(), unwanted, IndexSpace.of(folder), GATHERING, START_DELAY);
+    public FullText(String name, Path folder, MailStore store, Background background, BooleanSupplier unwanted) {
+        this(name, folder, store.bodies(), background, unwanted, IndexSpace.of(folder), GATHERING, START_DELAY);
     }
 
+    /// Makes an index of an open replica, which is always wanted.
+    ///
     /// @param gathering how long it waits for more after something was applied
     /// @param startDelay how long it leaves the processors to a replica that has just opened
     public FullText(String name, Path folder, MailStore store, Duration gathering, Duration startDelay) {
-        this(name, folder, store.bodies(), () -> false, IndexSpace.of(folder), gathering, startDelay);
+        this(
+                name,
+                folder,
+                store.bodies(),
+                store.source().group().settings().background(),
+                () -> false,
+                IndexSpace.of(folder),
+                gathering,
+                startDelay);
     }
 
     FullText(
             String name,
             Path folder,
             Bodies bodies,
+            Background background,
             BooleanSupplier unwanted,
             IndexSpace space,
             Duration gathering,
@@ -96,7 +110,8 @@ public final class FullText implements AutoCloseable {
         this.space = space;
         this.gathering = gathering;
         this.startDelay = startDelay;
-        this.thread = Thread.ofPlatform().daemon().name(name + " text index").unstarted(this::run);
+        this.background = background;
+        this.pace = new IndexPace(background, this::rest, this::stopping);
     }
 
     /// Deletes an index that is not kept any more.
@@ -106,13 +121,14 @@ public final class FullText implements AutoCloseable {
 
     /// Keeps the index from now on, whenever this node has a replica.
     public void begin() {
-        lock.lock();
-        try {
-            if (thread.getState() == Thread.State.NEW && !closed) {
-                thread.start();
-            }
-        } finally {
-            lock.unlock();
+        if (!closed && begun.compareAndSet(false, true)) {
+            background.startHeavy(name + " text index", () -> {
+                try {
+                    run();
+                } finally {
+                    ended.complete(null);
+                }
+            });
         }
     }
 
@@ -120,14 +136,9 @@ public final class FullText implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        LockSupport.unpark(thread);
-        if (thread.getState() == Thread.State.NEW) { // it never served: nobody can wait for a thread that did not run
-            return;
-        }
-        try {
-            thread.join(CLOSED_WITHIN);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        wake.complete(null);
+        if (begun.get()) {
+            background.await(ended, CLOSED_WITHIN);
         }
     }
 
@@ -186,7 +197,7 @@ public final class FullText implements AutoCloseable {
     private void damaged(Throwable failure) {
         asked = null;
         damage = failure;
-        LockSupport.unpark(thread);
+        wake.complete(null);
     }
 
     /// Waits until everything that was applied before this call is in the index.
@@ -212,7 +223,7 @@ public final class FullText implements AutoCloseable {
         pace.busy();
         if (!nudged) {
             nudged = true;
-            LockSupport.unpark(thread);
+            wake.complete(null);
         }
     }
 
@@ -269,8 +280,8 @@ public final class FullText implements AutoCloseable {
             rest(FAILED_AGAIN_AFTER);
             return;
         }
-        boolean again = failedAtNanos != 0 && System.nanoTime() - failedAtNanos < FAILED_AGAIN_AFTER.toNanos();
-        failedAtNanos = System.nanoTime();
+        boolean again = failedAtNanos != 0 && background.nanos() - failedAtNanos < FAILED_AGAIN_AFTER.toNanos();
+        failedAtNanos = background.nanos();
         LOG.warn(
                 "{}: the text index in {} cannot be used; rebuilding it{}. Searches scan messages until then.",
                 name,
@@ -305,16 +316,16 @@ public final class FullText implements AutoCloseable {
     }
 
     private void follow(TextIndex index, TextKeeper keeper) throws IOException {
-        long commitNanos = System.nanoTime() + COMMIT_EVERY.toNanos();
+        long commitNanos = background.nanos() + COMMIT_EVERY.toNanos();
         long newsAt = 0; // bodies added
         while (!closed && !unwanted.getAsBoolean()) {
             keeper.requireOpen();
             if (damage != null) {
                 throw new IOException("a search has failed", damage);
             }
-            boolean due = System.nanoTime() - commitNanos >= 0;
+            boolean due = background.nanos() - commitNanos >= 0;
             if (!nudged && !due) {
-                LockSupport.parkNanos(this, TRY_AGAIN_AFTER.toNanos());
+                park(TRY_AGAIN_AFTER);
                 continue;
             }
             working = true;
@@ -331,7 +342,7 @@ public final class FullText implements AutoCloseable {
             boolean news = done && keeper.added() >= newsAt;
             if (due || news) {
                 keeper.commit();
-                commitNanos = System.nanoTime() + COMMIT_EVERY.toNanos();
+                commitNanos = background.nanos() + COMMIT_EVERY.toNanos();
             }
             report(index, keeper.backlog());
             if (news) {
@@ -349,10 +360,10 @@ public final class FullText implements AutoCloseable {
     ///
     /// @return whether nothing is left
     private boolean catchUp(TextKeeper keeper) throws IOException {
-        long end = System.nanoTime() + GATHERING.toNanos();
+        long end = background.nanos() + GATHERING.toNanos();
         pace.begin();
         keeper.poll();
-        while (!keeper.backlog().isEmpty() && !closed && System.nanoTime() - end < 0 && hasRoom()) {
+        while (!keeper.backlog().isEmpty() && !closed && background.nanos() - end < 0 && hasRoom()) {
             keeper.step();
         }
         return keeper.backlog().isEmpty();
@@ -367,8 +378,7 @@ public final class FullText implements AutoCloseable {
     private void report(TextIndex index, Backlog backlog) throws IOException {
         String now = "indexed " + index.size() + "\npending " + backlog.size() + "\n";
         if (!now.equals(progress)) {
-            Path next = Files.writeString(folder.resolve("progress.new"), now);
-            Files.move(next, folder.resolve("progress"), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.write(folder.resolve("progress"), now.getBytes(UTF_8), AtomicFiles.Sync.NONE);
             progress = now;
         }
     }
@@ -399,9 +409,15 @@ public final class FullText implements AutoCloseable {
 
     /// Until the time has passed or it is closed.
     private void rest(Duration time) {
-        long end = System.nanoTime() + time.toNanos();
-        for (long left = time.toNanos(); left > 0 && !closed; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(this, left);
+        long end = background.nanos() + time.toNanos();
+        for (long left = time.toNanos(); left > 0 && !closed; left = end - background.nanos()) {
+            park(Duration.ofNanos(left));
         }
+    }
+
+    /// Waits until it is woken or the time has passed. Callers check their condition afterwards, so no wake-up is lost.
+    private void park(Duration most) {
+        background.await(wake, most);
+        wake = new CompletableFuture<>();
     }
 }

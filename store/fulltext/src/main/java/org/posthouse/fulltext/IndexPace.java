@@ -1,8 +1,10 @@
 package org.posthouse.fulltext;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Processors;
 
 /// How fast the text index is made: a little work, then a rest, longer while mail comes in. One thread works.
@@ -11,12 +13,17 @@ final class IndexPace {
     private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
     private static final int RESTS_WHILE_BUSY = 9; // for each unit of work: a tenth of the time is worked
 
+    private final Background background;
+    private final Consumer<Duration> rest;
     private final BooleanSupplier stopping;
     private volatile boolean busy;
-    private long since = System.nanoTime();
+    private long since;
 
-    /// @param stopping ends a rest, and the work
-    IndexPace(BooleanSupplier stopping) {
+    /// @param rest waits, unless the work is stopping
+    IndexPace(Background background, Consumer<Duration> rest, BooleanSupplier stopping) {
+        this.background = background;
+        this.rest = rest;
+        this.since = background.nanos();
         this.stopping = stopping;
     }
 
@@ -29,20 +36,16 @@ final class IndexPace {
 
     /// Work begins: what was before is no work.
     void begin() {
-        since = System.nanoTime();
+        since = background.nanos();
     }
 
     /// Called after each bit of work; rests if it is time.
     void worked() {
-        long worked = System.nanoTime() - since;
+        long worked = background.nanos() - since;
         if (worked < WORK_NANOS) {
             return;
         }
-        long rest = restAfter(worked, Processors::busy);
-        long end = System.nanoTime() + rest;
-        for (long left = rest; left > 0 && !stopping.getAsBoolean(); left = end - System.nanoTime()) {
-            LockSupport.parkNanos(this, left);
-        }
+        rest.accept(Duration.ofNanos(restAfter(worked, Processors::busy)));
         begin();
     }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.jobs.Background;
 
 /// The index beside its store: whatever happens to it, a search finds what reading finds.
 class FullTextTest {
@@ -71,7 +72,8 @@ class FullTextTest {
         index.close();
         assertThat(known(index, "quick", 1)).isEqualTo(Matches.UNKNOWN);
         at.agrees(index, LOOKED);
-        new FullText("never", folder.resolve("never"), at.store).close(); // of a node that never owned it
+        new FullText("never", folder.resolve("never"), at.store, Background.system(), () -> false)
+                .close(); // of a node that never owned it
     }
 
     @Test
@@ -141,7 +143,14 @@ class FullTextTest {
             return off.get();
         };
         try (var index = new FullText(
-                "test", texts, at.store.bodies(), unwanted, IndexedStore.ROOMY, Duration.ZERO, Duration.ZERO)) {
+                "test",
+                texts,
+                at.store.bodies(),
+                Background.system(),
+                unwanted,
+                IndexedStore.ROOMY,
+                Duration.ZERO,
+                Duration.ZERO)) {
             index.begin();
             IndexedStore.awaitCaughtUp(index);
             off.set(true);
@@ -172,8 +181,15 @@ class FullTextTest {
                     return free.get();
                 },
                 1_000);
-        try (var index =
-                new FullText("test", texts, at.store.bodies(), () -> false, space, Duration.ZERO, Duration.ZERO)) {
+        try (var index = new FullText(
+                "test",
+                texts,
+                at.store.bodies(),
+                Background.system(),
+                () -> false,
+                space,
+                Duration.ZERO,
+                Duration.ZERO)) {
             index.begin();
             assertThat(refused.await(1, TimeUnit.MINUTES)).isTrue();
             at.agrees(index, LOOKED);

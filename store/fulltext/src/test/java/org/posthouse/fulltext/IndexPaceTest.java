@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jobs.Background;
 
 /// How long the making of the index rests after some work.
 class IndexPaceTest {
-    private final IndexPace pace = new IndexPace(() -> false);
+    private final IndexPace pace = new IndexPace(Background.system(), Background.system()::sleep, () -> false);
 
     private long restMillis(long workedMillis, boolean processorsBusy) {
         long rest = pace.restAfter(Duration.ofMillis(workedMillis).toNanos(), () -> processorsBusy);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Bodies;
 import org.posthouse.mailstore.CommandId;
@@ -61,7 +62,8 @@ class TextKeeperTest {
             }
         };
         index = IndexedStore.open(folder.resolve("fulltext"));
-        keeper = new TextKeeper(counted, index, new IndexPace(() -> false), () -> {});
+        keeper = new TextKeeper(
+                counted, index, new IndexPace(Background.system(), Background.system()::sleep, () -> false), () -> {});
     }
 
     @AfterEach

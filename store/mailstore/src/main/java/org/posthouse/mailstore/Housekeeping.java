@@ -4,16 +4,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.apply.Expiry;
 import org.posthouse.mailstore.derived.Summarizer;
 import org.posthouse.mailstore.index.Keys;
@@ -27,7 +25,7 @@ import org.posthouse.mailstore.segments.SegmentRepair;
 
 /// What a storage group does beside its work: on the owner, `Expire` entries; on every replica, compaction, scrubbing
 /// and summaries. Driven by [#tick], which its caller calls about every second with its monotonic clock, and which
-/// returns at once: the work is done on one thread of its own, one thing at a time.
+/// returns at once: the work is done in the background, one round at a time.
 public final class Housekeeping implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration EXPIRE_TIMEOUT = Duration.ofSeconds(10);
@@ -78,8 +76,8 @@ public final class Housekeeping implements AutoCloseable {
     private final SegmentRepair repair;
     private final Scrubber scrubber;
     private final Optional<Summarizer> summarizer;
-    private final ExecutorService worker;
-    private final AtomicBoolean busy = new AtomicBoolean();
+    private volatile CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+    private boolean closed; // under this
     private volatile long roundNanos; // when the round under way began
     private final AtomicInteger failures = new AtomicInteger(); // in a row
     private volatile String failure = "";
@@ -130,10 +128,6 @@ public final class Housekeeping implements AutoCloseable {
         this.repair = new SegmentRepair(group, budget);
         this.scrubber = new Scrubber(group, progress, candidates::addLegacy);
         this.summarizer = group.settings().summaries().map(format -> new Summarizer(store, format));
-        this.worker = Executors.newSingleThreadExecutor(Thread.ofPlatform()
-                .daemon()
-                .name("housekeeping-" + group.folder().getFileName())
-                .factory());
     }
 
     /// Goes by another schedule from now on.
@@ -148,45 +142,44 @@ public final class Housekeeping implements AutoCloseable {
 
     /// Lets due work be done, unless some is still under way.
     ///
-    /// @param monotonicNanos as [System#nanoTime]
+    /// @param monotonicNanos as [Background#nanos]
     /// @param expires whether `Expire` entries may be proposed
-    public void tick(long monotonicNanos, boolean expires) {
-        if (!busy.compareAndSet(false, true)) {
+    public synchronized void tick(long monotonicNanos, boolean expires) {
+        if (closed || busy()) {
             return;
         }
         roundNanos = monotonicNanos;
-        try {
-            worker.execute(() -> {
-                try {
-                    work(monotonicNanos, expires);
-                    failures.set(0);
-                } catch (StoreException e) {
-                    StorageGroup.LOG.info("Housekeeping of {} deferred: {}", group.folder(), e.getMessage());
-                } catch (IOException | RuntimeException e) {
-                    failure = e.toString();
-                    failures.incrementAndGet();
-                    StorageGroup.LOG.warn("Housekeeping of {} failed, will retry.", group.folder(), e);
-                } finally {
-                    busy.set(false);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            busy.set(false);
-            StorageGroup.LOG.debug("housekeeping of {} is closed", group.folder(), e);
-        }
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        round = begun;
+        group.settings()
+                .background()
+                .startHeavy("housekeeping-" + group.folder().getFileName(), () -> {
+                    try {
+                        work(monotonicNanos, expires);
+                        failures.set(0);
+                    } catch (StoreException e) {
+                        StorageGroup.LOG.info("Housekeeping of {} deferred: {}", group.folder(), e.getMessage());
+                    } catch (IOException | RuntimeException e) {
+                        failure = e.toString();
+                        failures.incrementAndGet();
+                        StorageGroup.LOG.warn("Housekeeping of {} failed, will retry.", group.folder(), e);
+                    } finally {
+                        begun.complete(null);
+                    }
+                });
     }
 
     /// Whether some is under way.
     boolean busy() {
-        return busy.get();
+        return !round.isDone();
     }
 
     /// What is wrong with it: that one round has taken too long, or that several have failed, one after the other.
     ///
-    /// @param monotonicNanos as [System#nanoTime]
+    /// @param monotonicNanos as [Background#nanos]
     public Optional<String> trouble(long monotonicNanos) {
         long taken = monotonicNanos - roundNanos;
-        if (busy.get() && taken > ROUND_MAX.toNanos()) {
+        if (busy() && taken > ROUND_MAX.toNanos()) {
             return Optional.of("one round of it has taken " + TimeUnit.NANOSECONDS.toSeconds(taken) + " s");
         }
         int inARow = failures.get();
@@ -309,15 +302,14 @@ public final class Housekeeping implements AutoCloseable {
     /// Waits for the work under way, 30 s at most. Does not interrupt it: an interrupt closes files.
     @Override
     public void close() {
-        worker.shutdown();
-        try {
-            if (worker.awaitTermination(CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                progress.save();
-            } else {
-                StorageGroup.LOG.warn("Housekeeping of {} is still busy.", group.folder());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        synchronized (this) {
+            closed = true;
+        }
+        group.settings().background().await(round, CLOSE_TIMEOUT);
+        if (busy()) {
+            StorageGroup.LOG.warn("Housekeeping of {} is still busy.", group.folder());
+        } else {
+            progress.save();
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.posthouse.mailstore;
 
 import java.nio.ByteBuffer;
+import java.util.random.RandomGenerator;
 import org.posthouse.mailstore.apply.Entry;
 
 /// Entries of a storage group's log for those that handle the log of a stopped process.
@@ -12,8 +13,8 @@ public final class LogEntries {
     /// the ids that the lost replicas may have given ([LostHistory]), so it needs feature level 23.
     ///
     /// @param timeMillis Unix time
-    public static byte[] recovered(long timeMillis) {
-        return Entry.encode(new Entry.Recovered(timeMillis, ObjectNumbers.newOrigin()));
+    public static byte[] recovered(long timeMillis, RandomGenerator random) {
+        return Entry.encode(new Entry.Recovered(timeMillis, ObjectNumbers.newOrigin(random)));
     }
 
     /// When an entry was proposed, Unix time in milliseconds by its leader's clock.

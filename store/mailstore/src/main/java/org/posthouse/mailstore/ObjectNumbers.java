@@ -1,7 +1,7 @@
 package org.posthouse.mailstore;
 
-import java.security.SecureRandom;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.MoveMark;
@@ -21,9 +21,9 @@ public class ObjectNumbers {
         this.source = source;
     }
 
-    /// From 2 on, since JMAP has used the numbers of origin 1.
-    public static int newOrigin() {
-        return new SecureRandom().nextInt(2, ORIGINS);
+    /// Draws an origin. Origins begin at 2, since JMAP has used the numbers of origin 1.
+    public static int newOrigin(RandomGenerator random) {
+        return random.nextInt(2, ORIGINS);
     }
 
     public static long of(int origin, long id) {

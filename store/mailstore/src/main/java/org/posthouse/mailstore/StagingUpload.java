@@ -1,15 +1,15 @@
 package org.posthouse.mailstore;
 
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.posthouse.mailstore.index.Hashes;
 
 /// Takes in a body: kept here up to 256 kB, sent ahead in pieces beyond.
 public final class StagingUpload extends MailStore.Upload {
-    private static final SecureRandom IDS = new SecureRandom();
     private static final int CAPACITY_FIRST = 8 << 10;
 
+    private final RandomGenerator random;
     private final Consumer<Action.Piece> stager;
     private byte[] buffer = new byte[CAPACITY_FIRST];
     private int buffered;
@@ -19,12 +19,9 @@ public final class StagingUpload extends MailStore.Upload {
     private boolean finished;
 
     /// @param stager sends a piece ahead
-    public StagingUpload(Consumer<Action.Piece> stager) {
+    public StagingUpload(RandomGenerator random, Consumer<Action.Piece> stager) {
+        this.random = random;
         this.stager = stager;
-    }
-
-    static long newId() {
-        return IDS.nextLong();
     }
 
     @Override
@@ -55,7 +52,7 @@ public final class StagingUpload extends MailStore.Upload {
 
     private void stage() {
         if (stagedLength == 0) {
-            stagedId = newId();
+            stagedId = random.nextLong();
         }
         byte[] piece = Arrays.copyOf(buffer, buffered);
         stager.accept(new Action.Piece(stagedId, stagedLength, new NewBody.Inline(piece)));

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.StoreException.Kind;
 import org.posthouse.mailstore.apply.ActionRules;
@@ -49,6 +50,7 @@ public final class StoreService implements MailStore {
     private final StorageGroup group;
     private final ReplicatedLog log;
     private final Gate gate;
+    private final Background background;
     private final LongSupplier wallMillis;
     private final LongSupplier earliestMillis;
     private final IntSupplier commonLevel;
@@ -87,11 +89,12 @@ public final class StoreService implements MailStore {
         this.group = group;
         this.log = log;
         this.gate = group.gate();
+        this.background = group.settings().background();
         this.wallMillis = wallMillis;
         this.reads = new Reads(group);
         this.source = StoreSource.of(group);
         this.confirmations = new Confirmations(log);
-        this.space = new FreeSpace(group.folder(), group.settings().reserveBytes());
+        this.space = new FreeSpace(group.folder(), group.settings().reserveBytes(), background);
         for (int i = 0; i < sessions.length; i++) {
             sessions[i] = new ReentrantLock();
         }
@@ -100,7 +103,8 @@ public final class StoreService implements MailStore {
     /// A store whose log has no other member and is at term 1, already owned by this process: for tests, and
     /// for measuring without replication.
     public static StoreService openAlone(StorageGroup group, ReplicatedLog log) {
-        StoreService store = new StoreService(group, log, TrustedClock.system(), () -> 1);
+        StoreService store =
+                new StoreService(group, log, group.settings().runtime().clock(), () -> 1);
         group.gate().leaderReady(1);
         long version = group.openedBy().map(OpenedBy::imageVersion).orElse(0L) + 1;
         store.proposeOpen(version).join();
@@ -144,7 +148,11 @@ public final class StoreService implements MailStore {
         if (epoch.isEmpty() || group.level() >= level) {
             return CompletableFuture.completedFuture(null);
         }
-        return log.propose(Entry.encode(new Entry.Raise(wallMillis.getAsLong(), epoch.get(), level)))
+        return log.propose(Entry.encode(new Entry.Raise(
+                        wallMillis.getAsLong(),
+                        epoch.get(),
+                        level,
+                        group.settings().random())))
                 .thenAccept(ApplyResult::decode);
     }
 
@@ -152,7 +160,13 @@ public final class StoreService implements MailStore {
     private void raiseFirst(Epoch epoch, long endNanos) {
         int level = commonLevel.getAsInt();
         if (group.level() < level) {
-            Object _ = propose(Entry.encode(new Entry.Raise(wallMillis.getAsLong(), epoch, level)), endNanos);
+            Object _ = propose(
+                    Entry.encode(new Entry.Raise(
+                            wallMillis.getAsLong(),
+                            epoch,
+                            level,
+                            group.settings().random())),
+                    endNanos);
         }
     }
 
@@ -289,14 +303,16 @@ public final class StoreService implements MailStore {
     @Override
     public Upload upload() {
         Epoch epoch = enter();
-        return new StagingUpload(piece ->
-                stage(epoch, piece.stagedId(), piece.offset(), piece.bytes().bytes()));
+        return new StagingUpload(
+                group.settings().random(),
+                piece -> stage(
+                        epoch, piece.stagedId(), piece.offset(), piece.bytes().bytes()));
     }
 
     @Override
     public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
         Epoch epoch = gate.require();
-        long endNanos = System.nanoTime() + deadline.toNanos();
+        long endNanos = background.nanos() + deadline.toNanos();
         if (ActionRules.takesRoom(action) && !hasRoom() && !isRepeat(action)) {
             space.require();
         }
@@ -342,9 +358,9 @@ public final class StoreService implements MailStore {
         return (R) result;
     }
 
-    private static void lock(ReentrantLock session, long endNanos) {
+    private void lock(ReentrantLock session, long endNanos) {
         try {
-            if (!session.tryLock(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!session.tryLock(endNanos - background.nanos(), TimeUnit.NANOSECONDS)) {
                 throw new StoreException(Kind.OVERLOADED, "the session's last command is still in progress");
             }
         } catch (InterruptedException e) {
@@ -391,7 +407,7 @@ public final class StoreService implements MailStore {
     }
 
     private NewBody stage(byte[] bytes) {
-        long id = StagingUpload.newId();
+        long id = group.settings().random().nextLong();
         stage(gate.require(), id, 0, bytes);
         return new NewBody.Staged(id, bytes.length, Hashes.crc32c(bytes));
     }
@@ -399,7 +415,7 @@ public final class StoreService implements MailStore {
     /// Sends a piece of a staged body ahead, and waits until it is applied.
     void stage(Epoch epoch, long stagedId, long offset, byte[] piece) {
         space.require();
-        long endNanos = System.nanoTime() + STAGE_TIMEOUT.toNanos();
+        long endNanos = background.nanos() + STAGE_TIMEOUT.toNanos();
         acquire(stages, 1, endNanos);
         try {
             Object _ = propose(
@@ -429,7 +445,7 @@ public final class StoreService implements MailStore {
                 history.toMillis(),
                 rowsMax,
                 term.toMillis());
-        return (long) propose(Entry.encode(entry), System.nanoTime() + deadline.toNanos()) != 0;
+        return (long) propose(Entry.encode(entry), background.nanos() + deadline.toNanos()) != 0;
     }
 
     private Object propose(byte[] entry, long endNanos) {
@@ -450,7 +466,7 @@ public final class StoreService implements MailStore {
         Rush.Asker asker = Rush.asker();
         asker.asked();
         try {
-            byte[] answer = ShortWaits.get(proposed, endNanos - System.nanoTime());
+            byte[] answer = ShortWaits.get(proposed, endNanos - background.nanos());
             gate.requireWritten();
             return ApplyResult.decode(answer);
         } catch (TimeoutException e) {
@@ -479,9 +495,9 @@ public final class StoreService implements MailStore {
         return new StoreException(Kind.UNKNOWN, "the log failed", cause);
     }
 
-    private static void acquire(Semaphore semaphore, int permits, long endNanos) {
+    private void acquire(Semaphore semaphore, int permits, long endNanos) {
         try {
-            if (!semaphore.tryAcquire(permits, Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS)) {
+            if (!semaphore.tryAcquire(permits, Math.max(0, endNanos - background.nanos()), TimeUnit.NANOSECONDS)) {
                 throw new StoreException(Kind.OVERLOADED, "too many pending writes");
             }
         } catch (InterruptedException e) {

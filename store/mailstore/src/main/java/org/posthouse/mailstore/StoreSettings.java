@@ -7,6 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.derived.SummaryFormat;
 
 /// What can be set for one replica of a storage group. None of it is part of the replicated state: replicas may
@@ -29,7 +31,8 @@ public record StoreSettings(
         SortedMap<String, String> uses,
         Consumer<Throwable> fatal,
         BiConsumer<Long, String> corrupt,
-        Optional<SummaryFormat> summaries) {
+        Optional<SummaryFormat> summaries,
+        StoreRuntime runtime) {
 
     /// What users of mail clients look for (RFC 6154): without them some save no sent mail.
     public static final Map<String, String> USUAL =
@@ -54,31 +57,38 @@ public record StoreSettings(
                     Runtime.getRuntime().halt(EXIT_DISK_FAILED);
                 },
                 (body, what) -> {},
-                Optional.empty());
+                Optional.empty(),
+                StoreRuntime.system());
     }
 
-    /// With another size of memtables.
+    public Background background() {
+        return runtime.background();
+    }
+
+    public RandomGenerator random() {
+        return runtime.random();
+    }
+
     public StoreSettings withFlushBytes(long bytes) {
         return new StoreSettings(
-                segmentBytesMax, bytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries);
+                segmentBytesMax, bytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries, runtime);
     }
 
-    /// With another size of segments.
     public StoreSettings withSegmentBytesMax(long bytes) {
-        return new StoreSettings(bytes, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries);
+        return new StoreSettings(
+                bytes, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries, runtime);
     }
 
-    /// With another reserve on disk.
     public StoreSettings withReserveBytes(long bytes) {
-        return new StoreSettings(segmentBytesMax, flushBytes, bytes, viewMessagesMax, uses, fatal, corrupt, summaries);
+        return new StoreSettings(
+                segmentBytesMax, flushBytes, bytes, viewMessagesMax, uses, fatal, corrupt, summaries, runtime);
     }
 
-    /// With another limit on cached views.
     public StoreSettings withViewMessagesMax(long messages) {
-        return new StoreSettings(segmentBytesMax, flushBytes, reserveBytes, messages, uses, fatal, corrupt, summaries);
+        return new StoreSettings(
+                segmentBytesMax, flushBytes, reserveBytes, messages, uses, fatal, corrupt, summaries, runtime);
     }
 
-    /// With other mailboxes for new users.
     public StoreSettings withUses(Map<String, String> mailboxes) {
         return new StoreSettings(
                 segmentBytesMax,
@@ -88,24 +98,35 @@ public record StoreSettings(
                 new TreeMap<>(mailboxes),
                 fatal,
                 corrupt,
-                summaries);
+                summaries,
+                runtime);
     }
 
-    /// With summaries made in advance.
     public StoreSettings withSummaries(SummaryFormat format) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, Optional.of(format));
+                segmentBytesMax,
+                flushBytes,
+                reserveBytes,
+                viewMessagesMax,
+                uses,
+                fatal,
+                corrupt,
+                Optional.of(format),
+                runtime);
     }
 
-    /// With another fatal action.
     public StoreSettings withFatal(Consumer<Throwable> action) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, action, corrupt, summaries);
+                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, action, corrupt, summaries, runtime);
     }
 
-    /// With another report of damage.
     public StoreSettings withCorrupt(BiConsumer<Long, String> report) {
         return new StoreSettings(
-                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, report, summaries);
+                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, report, summaries, runtime);
+    }
+
+    public StoreSettings withRuntime(StoreRuntime other) {
+        return new StoreSettings(
+                segmentBytesMax, flushBytes, reserveBytes, viewMessagesMax, uses, fatal, corrupt, summaries, other);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -136,8 +137,8 @@ final class GateTest {
         store.proposeOpen(5).join();
         Epoch before = store.enter();
         store.proposeClose(900).join();
-        Object generation =
-                ApplyResult.decode(log.propose(LogEntries.recovered(2_000_000)).join());
+        Object generation = ApplyResult.decode(
+                log.propose(LogEntries.recovered(2_000_000, new SecureRandom())).join());
         assertThat(generation).isEqualTo(2L);
         notOpen(store::enter);
         notOpen(() -> propose(new Entry.Stage(5, before, 1, 0, new byte[1])));
@@ -154,10 +155,11 @@ final class GateTest {
         gate.leaderReady(1);
         store.proposeOpen(1).join();
         Epoch _ = store.enter();
-        Object _ = ApplyResult.decode(log.propose(LogEntries.recovered(7)).join());
+        Object _ = ApplyResult.decode(
+                log.propose(LogEntries.recovered(7, new SecureRandom())).join());
         notOpen(store::enter);
         assertThat(group.openedBy().orElseThrow().open()).isFalse();
-        assertThat(LogEntries.timeMillis(java.nio.ByteBuffer.wrap(LogEntries.recovered(7))))
+        assertThat(LogEntries.timeMillis(java.nio.ByteBuffer.wrap(LogEntries.recovered(7, new SecureRandom()))))
                 .isEqualTo(7);
     }
 

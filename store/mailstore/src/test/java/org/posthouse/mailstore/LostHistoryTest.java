@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.posthouse.mailstore.StoreFixture.USER;
 
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -21,7 +22,8 @@ import org.posthouse.mailstore.index.Meta;
 class LostHistoryTest {
     private static void recover(StoreFixture at, Duration later) {
         long then = System.currentTimeMillis() + later.toMillis();
-        Object _ = ApplyResult.decode(at.log.propose(LogEntries.recovered(then)).join());
+        Object _ = ApplyResult.decode(
+                at.log.propose(LogEntries.recovered(then, new SecureRandom())).join());
         at.store.proposeOpen(9).join();
     }
 

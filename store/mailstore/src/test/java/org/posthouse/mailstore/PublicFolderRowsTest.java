@@ -5,6 +5,7 @@ import static org.posthouse.mailstore.StoreFixture.USER;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -115,7 +116,8 @@ final class PublicFolderRowsTest {
 
     private static void recover(StoreFixture at, int hoursLater) {
         long then = Instant.now().plus(Duration.ofHours(hoursLater)).toEpochMilli();
-        Object _ = ApplyResult.decode(at.log.propose(LogEntries.recovered(then)).join());
+        Object _ = ApplyResult.decode(
+                at.log.propose(LogEntries.recovered(then, new SecureRandom())).join());
         at.store.proposeOpen(9).join();
     }
 }

@@ -3,6 +3,7 @@ package org.posthouse.mailstore.apply;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
@@ -90,8 +91,8 @@ public sealed interface Entry {
     ///
     /// @param origin becomes [Meta#origin] if the store has none yet; 0 below [Meta#LEVEL_OF_MOVES]
     record Raise(long timeMillis, Epoch epoch, int level, int origin) implements Entry {
-        public Raise(long timeMillis, Epoch epoch, int level) {
-            this(timeMillis, epoch, level, level < Meta.LEVEL_OF_MOVES ? 0 : ObjectNumbers.newOrigin());
+        public Raise(long timeMillis, Epoch epoch, int level, RandomGenerator random) {
+            this(timeMillis, epoch, level, level < Meta.LEVEL_OF_MOVES ? 0 : ObjectNumbers.newOrigin(random));
         }
     }
 

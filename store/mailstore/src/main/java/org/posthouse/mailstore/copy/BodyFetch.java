@@ -26,7 +26,7 @@ final class BodyFetch {
     private final DataInputStream in;
     private final DataOutputStream out;
     private final WriteBehind writeBehind;
-    private long flushedNanos = System.nanoTime();
+    private long flushedNanos;
 
     /// Told of each body that did not arrive whole.
     interface Failures {
@@ -36,6 +36,7 @@ final class BodyFetch {
 
     BodyFetch(StorageGroup copy, StateTransfer transfer, ReplicaCopy.Connection source) {
         this.copy = copy;
+        this.flushedNanos = copy.settings().background().nanos();
         this.writeBehind = new WriteBehind(copy::syncIfOpen);
         this.transfer = transfer;
         this.in = CopyProtocol.buffered(source.input());
@@ -108,8 +109,8 @@ final class BodyFetch {
                 work.meta.segmentLive += place.space();
                 offset += place.length();
             }
-            if (System.nanoTime() - flushedNanos > FLUSH_NANOS) {
-                flushedNanos = System.nanoTime();
+            if (copy.settings().background().nanos() - flushedNanos > FLUSH_NANOS) {
+                flushedNanos = copy.settings().background().nanos();
                 work.index.flush(false);
             }
         });

@@ -59,10 +59,10 @@ final class AccountIndexing {
             due.addAll(blocked);
             blocked.clear();
         }
-        long begun = System.nanoTime();
+        long begun = group.settings().background().nanos();
         long applied = group.applied().index();
         Step last = Step.DONE;
-        while (!due.isEmpty() && System.nanoTime() - begun < roundNanos(applied)) {
+        while (!due.isEmpty() && group.settings().background().nanos() - begun < roundNanos(applied)) {
             last = step(due.getFirst());
             switch (last) {
                 case DONE -> due.removeFirst();

@@ -50,11 +50,11 @@ public final class Summarizer {
                 resumedIn = group.index();
             }
             long before = lastBody;
-            long begun = System.nanoTime();
+            long begun = group.settings().background().nanos();
             boolean more;
             do {
                 more = next();
-            } while (more && System.nanoTime() - begun < ROUND_NANOS);
+            } while (more && group.settings().background().nanos() - begun < ROUND_NANOS);
             if (lastBody != before && group.level() >= AccountRows.LEVEL_MIN) {
                 savePosition(group);
             }

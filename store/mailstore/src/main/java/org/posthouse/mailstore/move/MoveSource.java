@@ -15,11 +15,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MoveScope;
@@ -46,6 +46,7 @@ public final class MoveSource implements AutoCloseable {
     private static final int ROUNDS_MAX = 20;
 
     private final MailStore store;
+    private final Background background;
     private final MoveTarget target;
     private final MoveScope scope;
     private final String address;
@@ -85,6 +86,7 @@ public final class MoveSource implements AutoCloseable {
     public MoveSource(MailStore store, MoveTarget target, String address, Pace pace, boolean packed) {
         this.packed = packed;
         this.store = store;
+        this.background = store.source().group().settings().background();
         this.target = target;
         this.scope = target.scope();
         this.address = address;
@@ -121,12 +123,12 @@ public final class MoveSource implements AutoCloseable {
             boolean _ = round(true); // The comparison: it finds nothing but what has changed meanwhile.
         }
         for (int rounds = 0; rounds < ROUNDS_MAX; rounds++) {
-            long start = System.nanoTime();
+            long start = background.nanos();
             boolean exact = round(false);
             while (exact && target.index(address)) {
                 pace.sending(0);
             }
-            if (exact && System.nanoTime() - start < SHORT_ROUND.toNanos()) {
+            if (exact && background.nanos() - start < SHORT_ROUND.toNanos()) {
                 return;
             }
         }
@@ -257,22 +259,21 @@ public final class MoveSource implements AutoCloseable {
 
     /// @param mailboxes their numbers, by id
     private void pass(SortedMap<Long, Long> mailboxes, boolean withUser) throws IOException {
-        try (Batches batches = new Batches()) {
-            for (Map.Entry<Long, Long> mailbox : mailboxes.entrySet()) {
-                for (byte table : PortableRows.MAILBOX_TABLES) {
-                    batches.add(Span.whole(new byte[] {table}, mailbox.getValue()), mailbox.getKey());
-                }
+        Batches batches = new Batches();
+        for (Map.Entry<Long, Long> mailbox : mailboxes.entrySet()) {
+            for (byte table : PortableRows.MAILBOX_TABLES) {
+                batches.add(Span.whole(new byte[] {table}, mailbox.getValue()), mailbox.getKey());
             }
-            for (byte[] prefix : withUser ? PortableRows.userPrefixes(scope) : List.<byte[]>of()) {
-                batches.add(Span.whole(prefix, 0), 0);
-            }
-            batches.finish();
         }
+        for (byte[] prefix : withUser ? PortableRows.userPrefixes(scope) : List.<byte[]>of()) {
+            batches.add(Span.whole(prefix, 0), 0);
+        }
+        batches.finish();
     }
 
     /// Cuts tables into batches, and has several under way.
-    private final class Batches implements AutoCloseable {
-        private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    /// After a failure, the target refuses what is still under way once the next attempt has begun.
+    private final class Batches {
         private final Deque<Future<?>> underWay = new ArrayDeque<>();
         private final boolean first = !begun;
         private List<Span> batch = new ArrayList<>();
@@ -296,7 +297,7 @@ public final class MoveSource implements AutoCloseable {
         private void submit() throws IOException {
             await(BATCHES_AT_ONCE - 1);
             List<Span> spans = batch;
-            underWay.add(threads.submit(() -> {
+            FutureTask<Void> sending = new FutureTask<>(() -> {
                 new SpanSender(store, target, pace, packed).send(target.differing(spans));
                 pace.passed(
                         first
@@ -307,7 +308,9 @@ public final class MoveSource implements AutoCloseable {
                                         .sum()
                                 : 0);
                 return null;
-            }));
+            });
+            underWay.add(sending);
+            background.start("move-batch", sending);
             batch = new ArrayList<>();
             rows = 0;
             bytes = 0;
@@ -336,12 +339,6 @@ public final class MoveSource implements AutoCloseable {
                 throw failure;
             }
             return new IOException(e.getCause());
-        }
-
-        /// Does not wait: after a failure, the target refuses what is still under way once the next attempt has begun.
-        @Override
-        public void close() {
-            threads.shutdown();
         }
     }
 

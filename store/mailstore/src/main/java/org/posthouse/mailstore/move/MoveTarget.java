@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.Epoch;
@@ -153,9 +154,10 @@ public record MoveTarget(Transport transport, MoveScope scope, long attempt) {
     private static boolean index(MailStore store, String address) throws IOException {
         Optional<AccountIndexer> indexer =
                 store.source().group().settings().summaries().flatMap(SummaryFormat::indexer);
-        long end = System.nanoTime() + INDEX_TIME.toNanos();
+        Background background = store.source().group().settings().background();
+        long end = background.nanos() + INDEX_TIME.toNanos();
         while (indexer.isPresent() && indexer.get().step(store, address) == AccountIndexer.Step.MORE) {
-            if (System.nanoTime() - end > 0) {
+            if (background.nanos() - end > 0) {
                 return true;
             }
         }

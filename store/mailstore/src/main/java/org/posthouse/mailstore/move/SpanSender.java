@@ -1,7 +1,6 @@
 package org.posthouse.mailstore.move;
 
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +20,6 @@ import org.posthouse.mailstore.segments.StoredBody;
 final class SpanSender {
     /// Of one entry, roughly. The target's other writes wait behind it.
     static final int ENTRY_BYTES = 768 << 10;
-
-    private static final SecureRandom STAGED_IDS = new SecureRandom();
 
     private final MailStore source;
     private final MoveTarget target;
@@ -104,7 +101,7 @@ final class SpanSender {
             bytes += (int) body.length();
             return piece(body.record(0));
         }
-        long stagedId = STAGED_IDS.nextLong();
+        long stagedId = source.source().group().settings().random().nextLong();
         long offset = 0;
         for (int at = 0; at < body.pieceCount(); at++) {
             byte[] record = body.record(at);

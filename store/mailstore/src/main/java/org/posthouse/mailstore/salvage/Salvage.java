@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.Limits;
@@ -55,6 +55,7 @@ public final class Salvage {
     public record Result(long delivered, long kept) {}
 
     private final LostBranch branch;
+    private final RandomGenerator random;
     private final Homes homes;
     private final Path folder;
     private final Map<String, List<UserMail.Folder>> presentFolders = new HashMap<>(); // by account
@@ -65,6 +66,7 @@ public final class Salvage {
     /// @param folder takes the messages that cannot be delivered, and the progress
     public Salvage(StorageGroup outvoted, Ancestry.Start fork, Homes homes, Path folder) {
         this.branch = new LostBranch(outvoted, fork);
+        this.random = outvoted.settings().random();
         this.homes = homes;
         this.folder = folder;
     }
@@ -192,7 +194,7 @@ public final class Salvage {
     }
 
     private void enqueue(UserMail server, Queued message) throws IOException {
-        long id = ThreadLocalRandom.current().nextLong();
+        long id = random.nextLong();
         try (MailStore.Body body = branch.replica().body(message.bodyId())) {
             for (long offset = 0; offset == 0 || offset < body.length(); offset += Limits.INLINE_BYTES_MAX) {
                 byte[] piece = body.stream(offset, Limits.INLINE_BYTES_MAX).readAllBytes();

@@ -62,8 +62,11 @@ public final class Compaction {
             return;
         }
         batchNanos = nowNanos;
-        long begun = System.nanoTime();
-        while (batch() && peak >= SHORT && !yielding && System.nanoTime() - begun < ROUND_MAX.toNanos()) {
+        long begun = group.settings().background().nanos();
+        while (batch()
+                && peak >= SHORT
+                && !yielding
+                && group.settings().background().nanos() - begun < ROUND_MAX.toNanos()) {
             budget.update(nowNanos);
         }
         boolean finished = !backlog && deletedBytes >= group.settings().segmentBytesMax();

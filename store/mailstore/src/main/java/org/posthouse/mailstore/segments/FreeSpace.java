@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreException.Kind;
@@ -15,16 +16,19 @@ public final class FreeSpace {
 
     private final Path folder;
     private final long reserveBytes;
-    private volatile long lookedNanos = System.nanoTime() - LOOK_NANOS;
+    private final Background background;
+    private volatile long lookedNanos;
     private volatile long free = Long.MAX_VALUE;
 
-    public FreeSpace(Path folder, long reserveBytes) {
+    public FreeSpace(Path folder, long reserveBytes, Background background) {
         this.folder = folder;
         this.reserveBytes = reserveBytes;
+        this.background = background;
+        this.lookedNanos = background.nanos() - LOOK_NANOS;
     }
 
     private long free() {
-        long now = System.nanoTime();
+        long now = background.nanos();
         if (now - lookedNanos >= LOOK_NANOS) {
             lookedNanos = now;
             try {

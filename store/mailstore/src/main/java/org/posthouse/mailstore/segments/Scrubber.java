@@ -63,7 +63,7 @@ public final class Scrubber {
                 resume(nowMillis);
             }
             creditBytes = Math.min(creditBytes, 0) + bytesPerSecond(schedule, nowMillis) * elapsed.toMillis() / 1000;
-            long deadline = System.nanoTime() + ROUND_MAX.toNanos();
+            long deadline = group.settings().background().nanos() + ROUND_MAX.toNanos();
             while (progress.scrubEnd != 0 && mayGoOn(deadline)) {
                 if (tables == null) {
                     scrubSegment(deadline);
@@ -82,7 +82,7 @@ public final class Scrubber {
     }
 
     private boolean mayGoOn(long deadlineNanos) {
-        return creditBytes > 0 && System.nanoTime() - deadlineNanos < 0;
+        return creditBytes > 0 && group.settings().background().nanos() - deadlineNanos < 0;
     }
 
     private long bytesPerSecond(Housekeeping.Schedule schedule, long nowMillis) {
