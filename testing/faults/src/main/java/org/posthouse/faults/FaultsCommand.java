@@ -13,7 +13,7 @@ import org.posthouse.faults.flow.Leaving;
 import org.posthouse.faults.flow.MoveIn;
 import org.posthouse.faults.flow.NewsFeeding;
 import org.posthouse.faults.flow.RulesCampaign;
-import org.posthouse.faults.flow.Sites;
+import org.posthouse.faults.flow.Interop;
 import org.posthouse.faults.size.CatchUpCampaign;
 import org.posthouse.faults.size.SizeBench;
 import org.posthouse.faults.soak.CheckHistory;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             Insisting.class,
             Leaving.class,
             RulesCampaign.class,
-            Sites.class,
+            Interop.class,
             ContentScanning.class,
             LearningCampaign.class,
             AcmeOrders.class,

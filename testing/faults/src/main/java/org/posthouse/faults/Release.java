@@ -46,7 +46,7 @@ final class Release implements Callable<Integer> {
             "insisting --rounds 10",
             "leaving --rounds 10 --postfix --messages 20000",
             "rules --rounds 10",
-            "sites",
+            "interop",
             "scanning",
             "learning",
             "acme",
@@ -127,7 +127,7 @@ final class Release implements Callable<Integer> {
         Table table = new Table("campaign", "verdict", "minutes", "figures");
         List<Integer> codes = new ArrayList<>();
         for (String form : forms) {
-            if (only.isEmpty() || only.contains(form.split(" ")[0])) {
+            if (chosen(form)) {
                 Path story = folder.resolve(form.replaceAll("[^A-Za-z0-9]+", "-") + ".log");
                 long begun = System.nanoTime();
                 Told told = run(form, seed, story);
@@ -145,6 +145,12 @@ final class Release implements Callable<Integer> {
             return NOTHING_TRIED;
         }
         return codes.stream().allMatch(code -> code == 0 || code == NOTHING_TRIED) ? 0 : 1;
+    }
+
+    /// Whether `--only` names the campaign of this long form, by its name or a former one.
+    private boolean chosen(String form) {
+        CommandLine campaign = FaultsCommand.commandLine().getSubcommands().get(form.split(" ")[0]);
+        return only.isEmpty() || only.stream().anyMatch(campaign.getCommandSpec().names()::contains);
     }
 
     private record Told(int code, String figures) {}

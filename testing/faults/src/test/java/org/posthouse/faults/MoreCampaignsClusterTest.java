@@ -40,7 +40,7 @@ class MoreCampaignsClusterTest {
             "move-in --users 4 --messages 4000",
             "scanning --messages 500 --rate 40 --seconds 6",
             "learning --lessons 60",
-            "sites --nodes 1",
+            "interop --nodes 1",
             "rules --rounds 2",
             "leaving --small --rounds 3 --ways KILL,MOVE,DRAIN",
             "machines --minutes 0 --seconds 4 --certificate-seconds 90",

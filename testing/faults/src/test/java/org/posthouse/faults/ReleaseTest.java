@@ -16,9 +16,9 @@ class ReleaseTest {
     void everyCampaignHasALongFormThatItUnderstands() {
         TreeSet<String> campaigns = new TreeSet<>();
         CommandLine faults = FaultsCommand.commandLine();
-        faults.getSubcommands().forEach((name, line) -> {
+        faults.getSubcommands().values().forEach(line -> {
             if (line.getCommand() instanceof Campaign) {
-                campaigns.add(name);
+                campaigns.add(line.getCommandName());
             }
         });
         TreeSet<String> named = new TreeSet<>();
@@ -27,6 +27,12 @@ class ReleaseTest {
             named.add(form.split(" ")[0]);
         }
         assertThat(named).isEqualTo(campaigns);
+    }
+
+    @Test
+    void interopKeepsItsFormerName() {
+        var parsed = FaultsCommand.commandLine().parseArgs("sites", "--nodes", "1");
+        assertThat(parsed.subcommand().commandSpec().name()).isEqualTo("interop");
     }
 
     @Test

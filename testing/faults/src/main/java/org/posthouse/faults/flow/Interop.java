@@ -31,14 +31,15 @@ import picocli.CommandLine.Option;
 /// A cluster, Postfix and Exim, each with a domain, send each other mail. The cluster's zone is what `domain
 /// dns` prints, and every verdict is the receiver's own.
 @Command(
-        name = "sites",
+        name = "interop",
+        aliases = "sites",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "A cluster, Postfix and Exim exchange mail in all directions, by a signed DNS of "
                 + "their own: each message must arrive signed, over TLS and as dmarc=pass. Also DANE, a"
                 + " forward, a bounce, a forgery, and front ends that are drained or dead. Each machine"
                 + " is a network namespace; that takes root.")
-public final class Sites extends Campaign {
+public final class Interop extends Campaign {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String OURS = "example.org";
     private static final String EXCHANGE = "mail." + OURS;
