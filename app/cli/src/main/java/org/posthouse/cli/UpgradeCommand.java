@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.posthouse.agent.FormatHold;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.services.UpgradeService;
@@ -164,7 +165,7 @@ final class UpgradeCommand extends LocalCommand implements Callable<Integer> {
     private void next(ClusterControl control) throws IOException {
         UpgradePlan now = UpgradePlan.gather(control, Step.TELL);
         if (now.readable() > now.level()) {
-            say("You can still go back. New features wait for format " + now.readable()
+            say("You can still go back. New features wait for " + ReleaseNames.format(now.readable())
                     + ": posthouse upgrade --finish");
         }
     }
@@ -184,8 +185,8 @@ final class UpgradeCommand extends LocalCommand implements Callable<Integer> {
         for (String node : plan.nodes().keySet()) {
             var _ = UpgradeService.ask(control.own(node), Step.FINISH);
         }
-        control.await(WELL_MAX, "format " + level, _ -> control.image().featureLevel() >= level);
-        say("Format " + level + " is switched on.");
+        control.await(WELL_MAX, ReleaseNames.format(level), _ -> control.image().featureLevel() >= level);
+        say("Format " + level + " is switched on. It is the format of " + ReleaseNames.introducing(level) + ".");
     }
 
     /// Nothing goes on before everything is as it should be again.

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.services.UpgradeService;
 import org.posthouse.services.UpgradeService.Answer;
@@ -54,7 +55,7 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
         return program.featureLevel() >= level
                 ? Optional.empty()
                 : Optional.of(which + ", " + program + ", cannot follow: format " + level
-                        + " is switched on. Install the newer one again before anything restarts");
+                        + " is switched on. Install " + ReleaseNames.introducing(level) + " again before anything restarts");
     }
 
     /// The nodes that may not be running what they have installed.
@@ -80,8 +81,7 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
                 refusal("the program on " + name, node.installed(), level).ifPresent(found::add);
             } else if (!unknownToo) {
                 found.add("the program on " + name
-                        + " is broken, or too old to report its formats; use --force if you know that it reads format "
-                        + level);
+                        + " is broken, or too old to report its formats; use --force if you know that it reads " + ReleaseNames.format(level));
             }
         }
         return found;
@@ -100,7 +100,7 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
 
     /// What it means that a program follows.
     String verdict(Build program) {
-        return "This program, " + program + ", can follow: the cluster uses format " + level + ".";
+        return "This program, " + program + ", can follow: the cluster uses format " + level + ". That is the format of " + ReleaseNames.introducing(level) + ".";
     }
 
     TextTable table() {

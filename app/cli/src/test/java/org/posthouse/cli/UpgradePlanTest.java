@@ -3,7 +3,14 @@ package org.posthouse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ReleaseNames;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +34,20 @@ class UpgradePlanTest {
         assertThat(plan(11, NEW, OLD, true).obstacles(true))
                 .singleElement()
                 .asString()
-                .contains("format 11 is switched on");
+                .contains("format 11 is switched on. Install release 0.1.0b again");
+    }
+
+    @Test
+    void theManualNamesTheReleaseOfEachFormatAsMessagesDo() throws IOException {
+        String page = Files.readString(Path.of(System.getProperty("posthouse.root"), "docs/upgrade.md"));
+        var rows = Pattern.compile("(?m)^\\| (\\d\\S+) \\| (\\d+) ").matcher(page).results().toList();
+        assertThat(rows.getFirst().group(1)).isEqualTo(NodeAgent.RELEASE);
+        assertThat(rows.getFirst().group(2)).isEqualTo(Integer.toString(ClusterImage.FEATURE_LEVEL));
+        for (MatchResult row : rows) {
+            int format = Integer.parseInt(row.group(2));
+            assertThat(ReleaseNames.introducing(format)).isEqualTo("release " + row.group(1));
+            assertThat(ReleaseNames.introducing(format + 1)).isNotEqualTo("release " + row.group(1));
+        }
     }
 
     @Test

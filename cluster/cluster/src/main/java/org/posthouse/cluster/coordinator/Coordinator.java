@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.GroupNames;
@@ -50,7 +51,7 @@ public final class Coordinator {
                 ? decision
                 : refused("this requires a finished upgrade: the cluster is at feature level "
                         + image.featureLevel() + ", this needs " + needed
-                        + "; upgrade all nodes, then run 'posthouse upgrade --finish'");
+                        + "; upgrade all nodes to " + ReleaseNames.introducing(needed) + " or later, then run 'posthouse upgrade --finish'");
     }
 
     private static Decision decideAtAnyLevel(ClusterImage image, Command command, long now) {
