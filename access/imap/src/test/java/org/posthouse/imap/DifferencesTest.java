@@ -53,9 +53,14 @@ class DifferencesTest {
             }
         }
         needs.forEach((need, count) -> lines.add("| " + count + " | only where the server offers " + need + " |"));
-        for (Transcript each : all) {
-            each.mark("ours").ifPresent(reason -> lines.add("| `" + each.file() + ".txt` | ours: " + reason + " |"));
-        }
+        all.stream()
+                .flatMap(each ->
+                        each
+                                .mark("ours")
+                                .map(reason -> "| `" + each.file() + ".txt` | ours: " + reason + " |")
+                                .stream())
+                .distinct()
+                .forEach(lines::add);
         return String.join("\n", lines) + "\n";
     }
 
@@ -69,7 +74,7 @@ class DifferencesTest {
 
     private static String names(List<Transcript> cases) {
         return cases.getFirst().number() == 0
-                ? "the whole"
+                ? "the whole file"
                 : cases.stream().map(each -> each.name().replace("|", "\\|")).collect(Collectors.joining("; "));
     }
 }

@@ -54,8 +54,8 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
     private static Optional<String> refusal(String which, Build program, int level) {
         return program.featureLevel() >= level
                 ? Optional.empty()
-                : Optional.of(which + ", " + program + ", cannot follow: format " + level
-                        + " is switched on. Install " + ReleaseNames.introducing(level) + " again before anything restarts");
+                : Optional.of(which + ", " + program + ", cannot follow: format " + level + " is switched on. Install "
+                        + ReleaseNames.introducing(level) + " again before anything restarts");
     }
 
     /// The nodes that may not be running what they have installed.
@@ -81,7 +81,8 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
                 refusal("the program on " + name, node.installed(), level).ifPresent(found::add);
             } else if (!unknownToo) {
                 found.add("the program on " + name
-                        + " is broken, or too old to report its formats; use --force if you know that it reads " + ReleaseNames.format(level));
+                        + " is broken, or too old to report its formats; use --force if you know that it reads "
+                        + ReleaseNames.format(level));
             }
         }
         return found;
@@ -100,7 +101,8 @@ record UpgradePlan(int level, SortedMap<String, Answer> nodes) {
 
     /// What it means that a program follows.
     String verdict(Build program) {
-        return "This program, " + program + ", can follow: the cluster uses format " + level + ". That is the format of " + ReleaseNames.introducing(level) + ".";
+        return "This program, " + program + ", can follow: the cluster uses format " + level
+                + ". That is the format of " + ReleaseNames.introducing(level) + ".";
     }
 
     TextTable table() {

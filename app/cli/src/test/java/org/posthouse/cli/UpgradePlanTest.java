@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.posthouse.agent.NodeAgent;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.ReleaseNames;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.agent.NodeAgent;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.services.UpgradeService.Answer;
 import org.posthouse.services.machine.Build;
 import org.posthouse.services.text.Reports;
@@ -40,7 +40,10 @@ class UpgradePlanTest {
     @Test
     void theManualNamesTheReleaseOfEachFormatAsMessagesDo() throws IOException {
         String page = Files.readString(Path.of(System.getProperty("posthouse.root"), "docs/upgrade.md"));
-        var rows = Pattern.compile("(?m)^\\| (\\d\\S+) \\| (\\d+) ").matcher(page).results().toList();
+        var rows = Pattern.compile("(?m)^\\| (\\d\\S+) \\| (\\d+) ")
+                .matcher(page)
+                .results()
+                .toList();
         assertThat(rows.getFirst().group(1)).isEqualTo(NodeAgent.RELEASE);
         assertThat(rows.getFirst().group(2)).isEqualTo(Integer.toString(ClusterImage.FEATURE_LEVEL));
         for (MatchResult row : rows) {

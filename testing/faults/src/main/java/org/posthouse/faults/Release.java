@@ -150,7 +150,8 @@ final class Release implements Callable<Integer> {
     /// Whether `--only` names the campaign of this long form, by its name or a former one.
     private boolean chosen(String form) {
         CommandLine campaign = FaultsCommand.commandLine().getSubcommands().get(form.split(" ")[0]);
-        return only.isEmpty() || only.stream().anyMatch(campaign.getCommandSpec().names()::contains);
+        return only.isEmpty()
+                || only.stream().anyMatch(campaign.getCommandSpec().names()::contains);
     }
 
     private record Told(int code, String figures) {}

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
@@ -19,6 +18,7 @@ import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.OmitDefault;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.PublicAddresses;
+import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceTypeFacts;
@@ -484,7 +484,8 @@ public sealed interface Event {
                 Optional.of(e.virtualServer() + ": its failovers so far do not count any more");
             case OfResource e -> Optional.of(e.told());
             case FeatureLevelRaised e ->
-                Optional.of("feature level " + e.level() + " (" + ReleaseNames.introducing(e.level()) + ") is reached: every node can read it");
+                Optional.of("feature level " + e.level() + " (" + ReleaseNames.introducing(e.level())
+                        + ") is reached: every node can read it");
             case Recovered e ->
                 Optional.of("the cluster was recovered on node " + e.node() + " alone, with what it holds of "
                         + e.held().keySet() + "; all other nodes are out: " + e.reason());

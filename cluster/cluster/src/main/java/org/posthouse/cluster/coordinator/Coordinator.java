@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.GroupNames;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.PublicAddresses;
+import org.posthouse.cluster.ReleaseNames;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.cluster.SiteSpread;
@@ -51,7 +51,8 @@ public final class Coordinator {
                 ? decision
                 : refused("this requires a finished upgrade: the cluster is at feature level "
                         + image.featureLevel() + ", this needs " + needed
-                        + "; upgrade all nodes to " + ReleaseNames.introducing(needed) + " or later, then run 'posthouse upgrade --finish'");
+                        + "; upgrade all nodes to " + ReleaseNames.introducing(needed)
+                        + " or later, then run 'posthouse upgrade --finish'");
     }
 
     private static Decision decideAtAnyLevel(ClusterImage image, Command command, long now) {
