@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.posthouse.cluster.Route;
-import org.posthouse.delivery.HandOver;
+import org.posthouse.delivery.intake.HandOver;
 import org.posthouse.directory.DirectoryClient;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;

@@ -1,16 +1,21 @@
 package org.posthouse.jmap;
 
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.AddressBook;
+import org.posthouse.delivery.ClusterOutgoing;
+import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.HourlyLimit;
 import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
-import org.posthouse.delivery.VacationReplies;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.rules.VacationReplies;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.login.LoginThrottle;
@@ -31,24 +36,26 @@ public final class LocalSending {
     }
 
     static Sending of(MailStore store, String virtualServer, Supplier<DirectoryImage> directory, Quotas quotas) {
-        return of(store, virtualServer, directory, quotas, UnaryOperator.identity());
+        return of(store, virtualServer, directory, quotas, List::of);
     }
 
-    /// @param around adds to what follows a delivery
+    /// @param features have a say in deliveries, beside vacation replies
     public static Sending of(
             MailStore store,
             String virtualServer,
             Supplier<DirectoryImage> directory,
             Quotas quotas,
-            UnaryOperator<Outgoing> around) {
-        Outgoing outgoing = new VacationReplies(
-                new HourlyLimit(_ -> Optional.empty(), directory, _ -> {}), directory, InstantSource.system());
+            Supplier<List<DeliveryFeature>> features) {
+        Outgoing outgoing =
+                new ClusterOutgoing(_ -> true, () -> ClusterImage.FEATURE_LEVEL, new HourlyLimit(directory, _ -> {}));
+        var vacation = new VacationReplies(outgoing, directory, InstantSource.system());
+        var steps = new DeliverySteps(outgoing, () -> Stream.concat(Stream.of(vacation), features.get().stream())
+                .toList());
         Submitter submitter = new Submitter(
                 SmtpOptions.of("mail.example.org", "example.org"),
                 new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
                 new Book(directory),
-                new Submitter.Intake(
-                        virtualServer, store, quotas, around.apply(outgoing), Optional::empty, _ -> Optional.empty()));
+                new Submitter.Intake(virtualServer, store, quotas, steps, Optional::empty, _ -> Optional.empty()));
         SenderAddresses addresses = new SenderAddresses(directory);
         return new Sending(addresses::of, () -> Optional.of(submitter), address -> Optional.ofNullable(
                         directory.get().users().get(address))

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.Delivery;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.RecipientPlace;
-import org.posthouse.delivery.RoomCheck;
-import org.posthouse.delivery.StoreDelivery;
 import org.posthouse.delivery.Targets;
+import org.posthouse.delivery.intake.Delivery;
+import org.posthouse.delivery.intake.RoomCheck;
+import org.posthouse.delivery.intake.StoreDelivery;
 import org.posthouse.link.Link;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -36,7 +36,7 @@ final class OnwardReception extends DirectoryReception {
         boolean here = local.virtualServer().equals(intake.virtualServer());
         Optional<Answer> refusal = here && local.outside().isEmpty()
                 ? Optional.empty()
-                : intake.outgoing().refusal(intake.virtualServer());
+                : intake.steps().outgoing().refusal(intake.virtualServer());
         if (refusal.isPresent()) {
             return new RecipientAnswer.Refused(refusal.get());
         }
@@ -66,7 +66,7 @@ final class OnwardReception extends DirectoryReception {
     public MessageSink begin(Envelope envelope) {
         Delivery delivery = Delivery.begin(
                 intake.store(),
-                intake.outgoing(),
+                intake.steps(),
                 intake.scanner().get(),
                 envelope.attributes(),
                 envelope.received().toEpochSecond());
@@ -91,8 +91,10 @@ final class OnwardReception extends DirectoryReception {
             @Override
             public Answer finish(byte[] sha256) {
                 DeliveryHead head = DeliveryHead.of(whole, 0);
-                boolean queue =
-                        intake.outgoing().refusal(intake.virtualServer()).isEmpty();
+                boolean queue = intake.steps()
+                        .outgoing()
+                        .refusal(intake.virtualServer())
+                        .isEmpty();
                 return switch (delivery.finish(queue ? head : head.unconfirmed(), Action.Likeness.NONE)) {
                     case StoreDelivery.Outcome.Answered(Answer answer) -> answer;
                     case StoreDelivery.Outcome.Retry(String why) ->

@@ -15,10 +15,10 @@ import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.ServicePorts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.delivery.AddressBook;
-import org.posthouse.delivery.DeliverService;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
-import org.posthouse.delivery.ServerScanner;
+import org.posthouse.delivery.intake.DeliverService;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.link.Link;
@@ -69,7 +69,7 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
     private final AddressBook addresses;
     private final Quotas quotas;
     private final IncomingChecks incoming;
-    private final Outgoing outgoing;
+    private final DeliverySteps steps;
     private final BiFunction<String, MailStore, ServerScanner> scanners;
     private final Map<String, SmtpResource> opened = new ConcurrentHashMap<>();
 
@@ -81,14 +81,14 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
             AddressBook addresses,
             Quotas quotas,
             IncomingChecks incoming,
-            Outgoing outgoing,
+            DeliverySteps steps,
             BiFunction<String, MailStore, ServerScanner> scanners) {
         this.access = access;
         this.limits = limits;
         this.addresses = addresses;
         this.quotas = quotas;
         this.incoming = incoming;
-        this.outgoing = outgoing;
+        this.steps = steps;
         this.scanners = scanners;
     }
 
@@ -129,7 +129,7 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
                         StoreException.Kind.NOT_OPEN, "the SMTP of " + virtualServer + " is not online");
             }
             var intake = new Submitter.Intake(
-                    virtualServer, resource.context.store(), quotas, outgoing, resource::scanner, owners);
+                    virtualServer, resource.context.store(), quotas, steps, resource::scanner, owners);
             return new Submitter(resource.options(), access.rules().throttle(), addresses, intake).checks(incoming);
         });
     }
@@ -148,7 +148,7 @@ public final class SmtpType implements Feature, ResourceType<ServiceContext> {
                     context.store(),
                     addresses,
                     quotas,
-                    outgoing,
+                    steps,
                     () -> context.get(CLIENT_REPEATS),
                     this::scanner);
             listen(ServicePorts.PORT, SmtpServer::farewell, client -> serve(client, SmtpRole.RECEIVING));

@@ -10,16 +10,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.Delivery;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.Likeness;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
-import org.posthouse.delivery.ServerScanner;
-import org.posthouse.delivery.StoreDelivery;
 import org.posthouse.delivery.Targets;
+import org.posthouse.delivery.intake.Delivery;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.intake.StoreDelivery;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -35,25 +35,24 @@ public final class StoreReception extends DirectoryReception implements AutoClos
     private final String virtualServer;
     private final MailStore store;
     private final Quotas quotas;
-    private final Outgoing outgoing;
+    private final DeliverySteps steps;
     private final Supplier<Duration> clientRepeats;
     private final ReplyConfirmations confirmations;
     private final Supplier<Optional<ServerScanner>> scanner;
 
     /// @param virtualServer whose mailboxes are in the store; for others mail is not taken
-    /// @param outgoing whether mail for other domains is taken
     /// @param clientRepeats how long a delivery whose answer was never heard is known again; zero for not at all
     public StoreReception(
             String virtualServer,
             MailStore store,
             AddressBook addresses,
             Quotas quotas,
-            Outgoing outgoing,
+            DeliverySteps steps,
             Supplier<Duration> clientRepeats,
             Supplier<Optional<ServerScanner>> scanner) {
         super(addresses);
         this.scanner = scanner;
-        this.outgoing = outgoing;
+        this.steps = steps;
         this.virtualServer = virtualServer;
         this.store = store;
         this.quotas = quotas;
@@ -78,7 +77,8 @@ public final class StoreReception extends DirectoryReception implements AutoClos
             return new RecipientAnswer.Refused(
                     new Answer(551, "5.1.6", whose + " is on " + local.virtualServer() + ", not here"));
         }
-        Optional<Answer> refusal = local.outside().isEmpty() ? Optional.empty() : outgoing.refusal(virtualServer);
+        Optional<Answer> refusal =
+                local.outside().isEmpty() ? Optional.empty() : steps.outgoing().refusal(virtualServer);
         if (refusal.isPresent()) {
             return new RecipientAnswer.Refused(refusal.get());
         }
@@ -122,7 +122,7 @@ public final class StoreReception extends DirectoryReception implements AutoClos
                     envelope,
                     Delivery.begin(
                             store,
-                            outgoing,
+                            steps,
                             scanner.get(),
                             envelope.attributes(),
                             envelope.received().toEpochSecond()));
@@ -175,7 +175,8 @@ public final class StoreReception extends DirectoryReception implements AutoClos
             Action.Likeness likeness =
                     StoreDelivery.likeness(heard.likeness(), envelope.everybody(), heard.apart(), clientRepeats.get());
             DeliveryHead head = DeliveryHead.of(envelope, 0);
-            if (!head.onward().isEmpty() && outgoing.refusal(virtualServer).isPresent()) {
+            if (!head.onward().isEmpty()
+                    && steps.outgoing().refusal(virtualServer).isPresent()) {
                 head = head.unconfirmed();
             }
             Answer answer =

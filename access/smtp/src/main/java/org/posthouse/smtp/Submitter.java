@@ -19,16 +19,15 @@ import java.util.stream.Collectors;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
-import org.posthouse.delivery.ServerScanner;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.link.Link;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.StreamDuplex;
 
 /// Submission for users who logged in by another protocol, on the owner of their mailboxes. It runs the very commands
@@ -50,7 +49,7 @@ public final class Submitter {
             String virtualServer,
             MailStore store,
             Quotas quotas,
-            Outgoing outgoing,
+            DeliverySteps steps,
             Supplier<Optional<ServerScanner>> scanner,
             Function<String, Optional<Link>> owners) {}
 

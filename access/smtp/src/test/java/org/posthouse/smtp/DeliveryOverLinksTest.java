@@ -30,11 +30,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.DeliverService;
+import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.Envelope;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.delivery.intake.DeliverService;
+import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkListener;
@@ -88,8 +89,8 @@ class DeliveryOverLinksTest {
         DeliverService service = new DeliverService(
                 _ -> Optional.of(new DeliverService.Served(store, Duration.ofHours(4), true, Optional::empty)),
                 _ -> 0,
-                Outgoing.NONE);
-        offered.register(DeliverService.DELIVER, LinkServices::nodesAndFrontEnds, service);
+                DeliverySteps.LOCAL_ONLY);
+        offered.register(DeliveryHead.DELIVER, LinkServices::nodesAndFrontEnds, service);
         offered.register(DeliverService.RECIPIENT, LinkServices::nodesAndFrontEnds, service);
         offered.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, service);
         linkServer = listen(FreePorts.one());

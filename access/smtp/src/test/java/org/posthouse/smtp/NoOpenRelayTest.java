@@ -18,6 +18,7 @@ import org.posthouse.cluster.directory.DirectoryImage.Domain;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.directory.Directory;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
@@ -61,7 +62,13 @@ class NoOpenRelayTest {
 
     private TestServer server(SmtpRole role) throws IOException {
         StoreReception reception = new StoreReception(
-                "vs1", store, ADDRESSES, _ -> 0, _ -> Optional.empty(), () -> Duration.ofHours(4), Optional::empty);
+                "vs1",
+                store,
+                ADDRESSES,
+                _ -> 0,
+                new DeliverySteps(_ -> Optional.empty(), List::of),
+                () -> Duration.ofHours(4),
+                Optional::empty);
         return TestServer.of(role, reception);
     }
 

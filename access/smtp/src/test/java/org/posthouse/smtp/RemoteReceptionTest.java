@@ -35,12 +35,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.DeliverService;
 import org.posthouse.delivery.Envelope;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.RecipientPlace;
-import org.posthouse.delivery.RoomCheck;
 import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.delivery.intake.DeliverService;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.intake.RoomCheck;
 import org.posthouse.link.Link;
 import org.posthouse.link.Opening;
 import org.posthouse.login.Sasl.Credentials;
@@ -82,7 +82,7 @@ class RemoteReceptionTest {
                         ? Optional.of(new DeliverService.Served(store, Duration.ofHours(4), true, Optional::empty))
                         : Optional.empty(),
                 user -> user.startsWith("bob") ? 0 : quota,
-                _ -> refusal);
+                new DeliverySteps(_ -> refusal, List::of));
         n1 = new PipeLink("node:n1", service);
         n2 = new PipeLink("node:n2", service);
         space = new SpoolSpace(folder, new SpoolSpace.Limits(100_000, 150_000, 5_000_000));
@@ -577,7 +577,7 @@ class RemoteReceptionTest {
         DeliverService without = new DeliverService(
                 _ -> Optional.of(new DeliverService.Served(store, Duration.ofHours(4), false, Optional::empty)),
                 _ -> 0,
-                Outgoing.NONE);
+                DeliverySteps.LOCAL_ONLY);
         owners.now(new PipeLink("node:n1", without));
         assertThat(deliver(PATIENT, spread("d1", "")).line()).startsWith("452 4.5.3");
         assertThat(store.enqueued).isEmpty();

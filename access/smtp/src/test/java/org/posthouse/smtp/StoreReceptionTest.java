@@ -14,6 +14,7 @@ import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.mailstore.Action;
@@ -65,7 +66,7 @@ class StoreReceptionTest {
             store,
             ADDRESSES,
             user -> user.startsWith("bob") ? 500 : 0,
-            _ -> refusal,
+            new DeliverySteps(_ -> refusal, List::of),
             () -> Duration.ofHours(4),
             Optional::empty);
 

@@ -64,11 +64,11 @@ import org.posthouse.mailstore.StoreSettings;
 import org.posthouse.mailstore.index.StoreMemory;
 import org.posthouse.replication.LocalLog;
 import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.scheduling.People;
 import org.posthouse.scheduling.ServerCalls;
 import org.posthouse.testkit.Wait;
 import org.posthouse.webmail.calendar.CalendarLinkRoute;
-import org.posthouse.webmail.calendar.IncomingInvitations;
 import org.posthouse.webmail.calendar.OutgoingInvitations;
 import org.posthouse.wire.Listener;
 import org.posthouse.wire.ServiceGate;
@@ -134,7 +134,7 @@ public final class WebFixture implements AutoCloseable {
                 FixtureCluster.SERVER,
                 () -> cluster.image().directory(),
                 _ -> 0,
-                next -> new IncomingInvitations(next, this::scheduler));
+                () -> List.of(new IncomingInvitations(scheduler().filer())));
         scheduler = new CalendarScheduler(
                 () -> People.of(cluster.image()),
                 new OneServer(),

@@ -24,20 +24,20 @@ import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.AddressBook;
-import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.DeliverService;
-import org.posthouse.delivery.HourlyLimit;
+import org.posthouse.delivery.ClusterOutgoing;
+import org.posthouse.delivery.DeliveryFeature;
+import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.NodeAddressBook;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
-import org.posthouse.delivery.ServerScanner;
 import org.posthouse.delivery.SpoolSpace;
-import org.posthouse.delivery.VacationReplies;
+import org.posthouse.delivery.intake.DeliverService;
+import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.delivery.rules.SieveRules;
+import org.posthouse.delivery.rules.VacationReplies;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.DirectoryService;
 import org.posthouse.directory.KeyFileTokens;
@@ -73,6 +73,7 @@ import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
 import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.services.AgentCluster;
 import org.posthouse.services.AuditService;
 import org.posthouse.services.NodeAccess;
@@ -126,12 +127,10 @@ import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingService;
 import org.posthouse.smtp.SmtpType;
 import org.posthouse.transport.DirectMail;
-import org.posthouse.transport.DirectRelay;
 import org.posthouse.transport.Egress;
 import org.posthouse.transport.HostPermits;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.Ways;
-import org.posthouse.webmail.calendar.IncomingInvitations;
 import org.posthouse.wire.TlsIdentity;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -147,21 +146,8 @@ public final class NodeProcess {
     private final Optional<Outside> outside;
     private final CompletableFuture<NodeAgent> agent = new CompletableFuture<>();
     private final CompletableFuture<TransportType> transports = new CompletableFuture<>();
-    private final CompletableFuture<AddressBook> addresses = new CompletableFuture<>();
-    private final CompletableFuture<CalendarScheduler> scheduler = new CompletableFuture<>();
-    private final Outgoing outgoing = new IncomingInvitations(
-            new SieveRules(
-                    new VacationReplies(
-                            new HourlyLimit(
-                                    new DirectRelay(this::outgoing, () -> image().featureLevel()),
-                                    () -> image().directory(),
-                                    this::reportOverLimit),
-                            () -> image().directory(),
-                            TrustedClock.system().stamps()),
-                    this::image,
-                    addresses::join,
-                    TrustedClock.system().stamps().withZone(ZoneId.systemDefault())),
-            scheduler::join);
+
+    private final DeliverySteps steps;
     private final TraceService trace;
     private final AgentCluster cluster = new AgentCluster(agent);
     private final Quarantines quarantines = new Quarantines(cluster);
@@ -190,6 +176,9 @@ public final class NodeProcess {
         this.outside = outside;
         this.node = new AgentNode(setup.name(), setup.folder(), agent, services);
         this.features = new Features(node);
+        this.steps = new DeliverySteps(
+                new ClusterOutgoing(node, name -> transports.join().serves(name)),
+                () -> features.ofType(DeliveryFeature.class));
         this.clock = new ClockKeeper(TrustedClock.system(), setup.folder());
         this.stores = new ClusterStores(new NodeServers(setup.name(), cluster));
     }
@@ -273,14 +262,17 @@ public final class NodeProcess {
                 book,
                 this::quota,
                 checks,
-                outgoing,
+                steps,
                 scanners::forDelivery));
         DkimKeys keys = new DkimKeys(own.resolve("dkim"));
         SigningKeys signing = new SigningKeys(node, secrets, keys);
         TransportType transport =
                 new TransportType(book, directory.redirects(), ways(), way, signing, egress, quarantines);
         transports.complete(transport);
-        addresses.complete(book);
+        features.add(new SieveRules(
+                steps.outgoing(), node::image, () -> book, node.clock().stamps().withZone(ZoneId.systemDefault())));
+        features.add(new VacationReplies(
+                steps.outgoing(), () -> node.image().directory(), node.clock().stamps()));
         PeerIdentity identity = PeerIdentity.load(tls);
         NodeFeeds feeds = new NodeFeeds(this::image, secrets, way, egress.dialer(), scanners);
         features.add(new NewsType(node, clients, book, stores, feeds));
@@ -316,8 +308,9 @@ public final class NodeProcess {
 
     private WebType web(ClientAccess clients) {
         WebSending sending = new WebSending(smtp, ways(), this::image);
-        scheduler.complete(CalendarCluster.scheduler(stores, this::image, sending));
-        WebType web = new WebType(setup, clients, imap, sending, this::quota, this::image, stores, scheduler.join());
+        CalendarScheduler scheduler = CalendarCluster.scheduler(stores, this::image, sending);
+        features.add(new IncomingInvitations(scheduler.filer()));
+        WebType web = new WebType(setup, clients, imap, sending, this::quota, this::image, stores, scheduler);
         web.serveOtherServers();
         return web;
     }
@@ -425,29 +418,6 @@ public final class NodeProcess {
         return new Redirects(this::image, this::newestDirectory, secrets::srsKey, TrustedClock.system(), old::lack);
     }
 
-    /// Why a virtual server takes no mail for other domains; empty if it does.
-    private Optional<Answer> outgoing(String virtualServer) {
-        if (image().featureLevel() < ClusterImage.MAIL_RULES_LEVEL) {
-            // A node of an earlier release that became owner would return it to its sender.
-            return Optional.of(new Answer(
-                    451, "4.3.2", "not every node can send to other domains until all are upgraded, try again later"));
-        }
-        TransportType transport = transports.getNow(null);
-        return transport != null && transport.serves(virtualServer)
-                ? Optional.empty()
-                : Optional.of(new Answer(550, "5.7.1", "no mail leaves " + virtualServer + ", it has no transport"));
-    }
-
-    private void reportOverLimit(String account) {
-        Thread.startVirtualThread(() -> {
-            try {
-                var _ = agent().submit(new AddressingCommand.ReportHourlyLimit(account), NEWEST_IMAGE_WITHIN);
-            } catch (IOException e) {
-                LOG.info("Failed to record that mail of {} is held: {}", account, e.getMessage());
-            }
-        });
-    }
-
     private DirectoryImage newestDirectory() throws IOException {
         return RestoreGate.require(agent().linearizableImage(NEWEST_IMAGE_WITHIN))
                 .directory();
@@ -479,8 +449,8 @@ public final class NodeProcess {
             }
 
             @Override
-            public Outgoing outgoing() {
-                return outgoing;
+            public DeliverySteps steps() {
+                return steps;
             }
 
             @Override
@@ -504,10 +474,10 @@ public final class NodeProcess {
         trace.offer(services);
         clock.register(services);
         Quotas quotas = this::quota;
-        DeliverService deliver = new DeliverService(name -> smtp.store(name, transport.serves(name)), quotas, outgoing);
-        services.register(DeliverService.DELIVER, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliverService.ENQUEUE, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(DeliverService.ENQUEUE_BINDING, LinkServices::nodesAndFrontEnds, deliver);
+        DeliverService deliver = new DeliverService(name -> smtp.store(name, transport.serves(name)), quotas, steps);
+        services.register(DeliveryHead.DELIVER, LinkServices::nodesAndFrontEnds, deliver);
+        services.register(DeliveryHead.ENQUEUE, LinkServices::nodesAndFrontEnds, deliver);
+        services.register(DeliveryHead.ENQUEUE_BINDING, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.RECIPIENT, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.OUTGOING, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, deliver);

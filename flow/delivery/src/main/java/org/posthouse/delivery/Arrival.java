@@ -11,12 +11,12 @@ import org.posthouse.scan.Body;
 /// What the [TraceHeaders] on top of a message say of its client. Front ends of every release write them.
 ///
 /// @param end where they end; 0 if the message does not begin with them
-record Arrival(String helo, String client, int end) {
+public record Arrival(String helo, String client, int end) {
     private static final int BYTES_MAX = 8 << 10;
     private static final Pattern RECEIVED = Pattern.compile(
             "(?:from (.{0,1000}) \\(\\[(?:IPv6:)?([\\p{XDigit}:.]+)]\\)\t|from .{0,1000}\t)?by \\S+ \\(Posthouse\\)");
 
-    static Arrival of(Body message) throws IOException {
+    public static Arrival of(Body message) throws IOException {
         ByteArrayOutputStream top = new ByteArrayOutputStream();
         message.slice(0, Math.min(message.length(), BYTES_MAX)).copyTo(top::write);
         Headers fields = Headers.of(top.toByteArray());

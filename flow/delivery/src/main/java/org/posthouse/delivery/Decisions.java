@@ -11,13 +11,13 @@ import org.posthouse.mailstore.records.Records;
 ///
 /// @param sweep how many of the first records each write checks for expiry
 /// @param max how many of those may be live
-record Decisions<T>(Records<T> records, BiPredicate<String, T> expired, int sweep, int max) {
-    Optional<T> find(String key) {
+public record Decisions<T>(Records<T> records, BiPredicate<String, T> expired, int sweep, int max) {
+    public Optional<T> find(String key) {
         return records.get(key).filter(decision -> !expired.test(key, decision));
     }
 
     /// @return false if there are too many
-    boolean record(String key, T decision) {
+    public boolean record(String key, T decision) {
         Map<String, T> first = records.read("", "", sweep);
         Map<String, String> changes = new HashMap<>();
         first.keySet().stream()

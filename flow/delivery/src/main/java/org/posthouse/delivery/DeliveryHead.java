@@ -14,7 +14,7 @@ import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 
-/// What is said of a message beside its bytes in the streams of [DeliverService]. The length is there so that a stream
+/// What is said of a message beside its bytes in the streams of `DeliverService`. The length is there so that a stream
 /// that broke off is never taken for a whole message.
 ///
 /// Attributes stand where owners of earlier releases do not look: the message's among the fields of the stream's
@@ -35,6 +35,21 @@ public record DeliveryHead(
         Attributes attributes) {
     /// An attribute: the client's message has other recipients too, so it cannot be refused for these.
     public static final String PARTIAL = "partial";
+
+    /// An attribute of what comes from a queue: its sender has had a 250.
+    public static final String ACCEPTED = "accepted";
+
+    /// An attribute of an undeliverable message on its way to the mailbox that keeps it. No rules apply to it.
+    public static final String KEPT = "kept";
+
+    /// Kind of the stream that brings a message for one virtual server.
+    public static final String DELIVER = "deliver";
+
+    /// Kind of the stream that brings a message with recipients for the queue.
+    public static final String ENQUEUE = "enqueue";
+
+    /// Replaces [#ENQUEUE] if the attributes are binding: owners that would drop them do not know this kind.
+    public static final String ENQUEUE_BINDING = "enqueue-binding";
 
     private static final int USERS_MAX = 100_000;
     private static final String ATTRIBUTE = "attribute.";
@@ -67,7 +82,7 @@ public record DeliveryHead(
     }
 
     /// For some of [#everybody], by ascending index.
-    DeliveryHead only(List<Integer> some) {
+    public DeliveryHead only(List<Integer> some) {
         int here = users.size();
         return new DeliveryHead(
                 deliveryId,
@@ -87,7 +102,7 @@ public record DeliveryHead(
         return new DeliveryHead(id, virtualServer, sender, users, stamp, length, onward, changed);
     }
 
-    DeliveryHead alsoTo(List<Action.Onward> more) {
+    public DeliveryHead alsoTo(List<Action.Onward> more) {
         List<Action.Onward> all = Stream.concat(onward.stream(), more.stream()).toList();
         return new DeliveryHead(deliveryId, virtualServer, sender, users, stamp, length, all, attributes);
     }
@@ -106,15 +121,15 @@ public record DeliveryHead(
         if (hasTrailer()) {
             fields.put(TRAILER, "");
         }
-        String queued = attributes.binding() ? DeliverService.ENQUEUE_BINDING : DeliverService.ENQUEUE;
-        return new Opening(onward.isEmpty() ? DeliverService.DELIVER : queued, fields);
+        String queued = attributes.binding() ? ENQUEUE_BINDING : ENQUEUE;
+        return new Opening(onward.isEmpty() ? DELIVER : queued, fields);
     }
 
     private boolean hasTrailer() {
         return onward.stream().anyMatch(each -> !each.attributes().isEmpty());
     }
 
-    void writeTo(DataOutputStream out) throws IOException {
+    public void writeTo(DataOutputStream out) throws IOException {
         out.writeUTF(deliveryId);
         out.writeUTF(virtualServer);
         out.writeUTF(sender);
@@ -134,7 +149,7 @@ public record DeliveryHead(
         }
     }
 
-    void writeTrailer(DataOutputStream out) throws IOException {
+    public void writeTrailer(DataOutputStream out) throws IOException {
         if (!hasTrailer()) {
             return;
         }
@@ -147,7 +162,7 @@ public record DeliveryHead(
         }
     }
 
-    static DeliveryHead readFrom(Opening opening, DataInputStream in) throws IOException {
+    public static DeliveryHead readFrom(Opening opening, DataInputStream in) throws IOException {
         String deliveryId = in.readUTF();
         String virtualServer = in.readUTF();
         String sender = in.readUTF();
@@ -158,7 +173,7 @@ public record DeliveryHead(
         Action.Stamp stamp = new Action.Stamp(in.readLong(), in.readInt());
         long length = in.readLong();
         List<Action.Onward> onward = new ArrayList<>();
-        for (int left = opening.kind().equals(DeliverService.DELIVER) ? 0 : count(in); left > 0; left--) {
+        for (int left = opening.kind().equals(DELIVER) ? 0 : count(in); left > 0; left--) {
             onward.add(new Action.Onward(in.readUTF(), in.readUTF()));
         }
         // Front ends of earlier releases take a redirect for a user.
@@ -184,7 +199,7 @@ public record DeliveryHead(
     }
 
     /// The same with what stands behind the message.
-    DeliveryHead withTrailer(Opening opening, DataInputStream in) throws IOException {
+    public DeliveryHead withTrailer(Opening opening, DataInputStream in) throws IOException {
         if (!opening.fields().containsKey(TRAILER)) {
             return this;
         }

@@ -34,12 +34,12 @@ public record DeliveryPlan(
         return new DeliveryPlan(id, sender, Targets.of(store, id, users, attributes), onward, attributes, stamp);
     }
 
-    static DeliveryPlan of(MailStore store, DeliveryHead head) {
+    public static DeliveryPlan of(MailStore store, DeliveryHead head) {
         return of(store, head, _ -> head.attributes());
     }
 
     /// @param byUser the attributes that choose each user's mailbox
-    static DeliveryPlan of(MailStore store, DeliveryHead head, Function<String, Attributes> byUser) {
+    public static DeliveryPlan of(MailStore store, DeliveryHead head, Function<String, Attributes> byUser) {
         List<Action.Target> targets = head.users().stream()
                 .flatMap(user -> Targets.of(store, head.deliveryId(), List.of(user), byUser.apply(user)).stream())
                 .toList();
@@ -55,7 +55,7 @@ public record DeliveryPlan(
         return new DeliveryPlan(id, "", targets, List.of(), Attributes.NONE, new Action.Stamp(seconds, 0));
     }
 
-    boolean isCommitted(MailStore store) {
+    public boolean isCommitted(MailStore store) {
         return (onward.isEmpty() || store.deliveries().reached(0, id))
                 && DeliveryRecords.reachedAll(store, targets, id);
     }

@@ -1,6 +1,5 @@
 package org.posthouse.delivery;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -24,33 +23,35 @@ import org.slf4j.LoggerFactory;
 
 /// Holds the mail of an account that writes to too many outside recipients in an hour, and tells the postmaster. Its
 /// client hears nothing of it: a thief learns nothing, and a newsletter is not lost.
-public final class HourlyLimit implements Outgoing {
+public final class HourlyLimit {
     /// An attribute of mail that a rule sends: the account that it counts for, or `""` for none.
     public static final String COUNTED_FOR = "counted-for";
 
     private static final Logger LOG = LoggerFactory.getLogger(HourlyLimit.class);
 
-    private final Outgoing outgoing;
     private final Supplier<DirectoryImage> directory;
     private final Consumer<String> exceeded;
     /// The id of the last notice, by account.
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
-    /// @param outgoing says whether mail may leave at all
     /// @param exceeded is told of an account once an hour, as the postmaster is; returns at once
-    public HourlyLimit(Outgoing outgoing, Supplier<DirectoryImage> directory, Consumer<String> exceeded) {
-        this.outgoing = outgoing;
+    public HourlyLimit(Supplier<DirectoryImage> directory, Consumer<String> exceeded) {
+
         this.directory = directory;
         this.exceeded = exceeded;
     }
 
-    @Override
-    public Optional<Answer> refusal(String virtualServer) {
-        return outgoing.refusal(virtualServer);
+    /// What one message adds to an account's outside recipients.
+    record Count(String account, int outside, int limit) {
+        /// Returns the message with attributes by which the store counts it, and holds it if it is over the limit.
+        Action.Enqueue addTo(Action.Enqueue message) {
+            Attributes counted = message.attributes().with(SendCounts.counting(account, outside, limit));
+            return new Action.Enqueue(message.local(), message.sender(), message.onward(), counted);
+        }
     }
 
-    @Override
-    public Action.Delivered enqueue(MailStore store, Action.Enqueue message, Duration deadline) {
+    /// Returns empty if no limit applies to the message.
+    Optional<Count> count(Action.Enqueue message) {
         DirectoryImage image = directory.get();
         // Front ends of earlier releases do not say who logged in.
         String account = message.attributes()
@@ -63,12 +64,15 @@ public final class HourlyLimit implements Outgoing {
                 .filter(name -> !Redirect.is(name) && !image.domains().containsKey(Addresses.domain(name)))
                 .count();
         int limit = image.hourlyLimit(account);
-        if (outside == 0 || limit == 0 || account.isEmpty()) {
-            return outgoing.enqueue(store, message, deadline);
-        }
-        Attributes counted = message.attributes().with(SendCounts.counting(account, outside, limit));
-        Action.Delivered delivered = outgoing.enqueue(
-                store, new Action.Enqueue(message.local(), message.sender(), message.onward(), counted), deadline);
+        return outside == 0 || limit == 0 || account.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Count(account, outside, limit));
+    }
+
+    /// Tells the postmaster if a message that is now queued has taken its account over the limit.
+    void check(MailStore store, Action.Enqueue message, Count count) {
+        String account = count.account;
+        int limit = count.limit;
         if (SendCounts.of(store, account, message.local().stamp()) > limit) {
             Trace.note(
                     message.local().deliveryId(),
@@ -78,7 +82,6 @@ public final class HourlyLimit implements Outgoing {
                     account + " is over its limit of " + limit + " outside recipients an hour");
             tell(store, account, limit, message.local().stamp());
         }
-        return delivered;
     }
 
     /// Before the client is answered: if the owner is lost here, the message's repeat tells. The notice has one id for

@@ -31,12 +31,12 @@ public record MovedRecipients(Set<String> users) {
                 .orElseGet(() -> store.numbers().hasLeft(user));
     }
 
-    boolean anyIn(DeliveryHead head) {
+    public boolean anyIn(DeliveryHead head) {
         return head.users().stream().anyMatch(users::contains);
     }
 
     /// The head with those who have left as its first onward recipients.
-    DeliveryHead queued(DeliveryHead head) {
+    public DeliveryHead queued(DeliveryHead head) {
         if (!anyIn(head)) {
             return head;
         }
@@ -55,7 +55,7 @@ public record MovedRecipients(Set<String> users) {
     }
 
     /// The likeness with its keys in the order of [#queued(DeliveryHead)].
-    Action.Likeness queued(DeliveryHead head, Action.Likeness likeness) {
+    public Action.Likeness queued(DeliveryHead head, Action.Likeness likeness) {
         if (!anyIn(head)) {
             return likeness;
         }

@@ -51,7 +51,7 @@ public final class ScanOrigin {
         return attributes.get(RECIPIENTS).orElse("").lines();
     }
 
-    static Origin of(DeliveryHead head, Body message) throws IOException {
+    public static Origin of(DeliveryHead head, Body message) throws IOException {
         Arrival arrival = Arrival.of(message);
         Attributes known = head.attributes();
         return new Origin(

@@ -18,7 +18,7 @@ public final class SentCopies {
 
     /// What to queue with a message that comes from a client.
     public static List<Action.Onward> recipients(Attributes message) {
-        return message.get(Attributes.SENT_FOR).filter(_ -> !message.has(HandOver.ACCEPTED)).stream()
+        return message.get(Attributes.SENT_FOR).filter(_ -> !message.has(DeliveryHead.ACCEPTED)).stream()
                 .map(principal -> new Action.Onward(
                         principal,
                         new Redirect(Redirect.Kind.SENT, principal).name(),
@@ -38,10 +38,10 @@ public final class SentCopies {
         return Attributes.NONE
                 .with(COPY)
                 .with(Attributes.SCANNED, Attributes.EXEMPT)
-                .with(HandOver.KEPT);
+                .with(DeliveryHead.KEPT);
     }
 
-    static boolean isCopy(Attributes delivery) {
+    public static boolean isCopy(Attributes delivery) {
         return delivery.has(COPY);
     }
 }

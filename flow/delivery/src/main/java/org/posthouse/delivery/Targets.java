@@ -75,7 +75,7 @@ public final class Targets {
     }
 
     /// Whether all are users without a quota.
-    static boolean unlimited(Quotas quotas, List<String> users) {
+    public static boolean unlimited(Quotas quotas, List<String> users) {
         return users.stream().allMatch(user -> FolderAddress.of(user).isEmpty() && quotas.bytesMax(user) <= 0);
     }
 

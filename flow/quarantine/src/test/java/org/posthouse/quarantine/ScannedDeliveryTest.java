@@ -31,21 +31,22 @@ import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.flow.ScanRule;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.Delivery;
+import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.DeliveryHead;
-import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.Likeness;
 import org.posthouse.delivery.MovedRecipients;
 import org.posthouse.delivery.Outgoing;
-import org.posthouse.delivery.ScanPolicies;
-import org.posthouse.delivery.ServerScanner;
 import org.posthouse.delivery.SpoolSpace;
-import org.posthouse.delivery.StoreDelivery;
 import org.posthouse.delivery.Targets;
+import org.posthouse.delivery.intake.Delivery;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.intake.StoreDelivery;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.delivery.rules.SieveScripts;
+import org.posthouse.delivery.scanning.ScanPolicies;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.delivery.senders.MessageSender;
 import org.posthouse.delivery.senders.SenderAction;
 import org.posthouse.delivery.senders.SenderTable;
@@ -106,6 +107,7 @@ class ScannedDeliveryTest {
     private ClusterImage image = ClusterImage.EMPTY;
     private Attributes attributes = Attributes.NONE;
     private Outgoing outgoing = Outgoing.NONE;
+    private List<DeliveryFeature> features = List.of();
     private Action.Likeness likeness = Action.Likeness.NONE;
     private volatile List<HeaderChange> edits = List.of();
     private StorageGroup group;
@@ -197,7 +199,11 @@ class ScannedDeliveryTest {
                 quarantine,
                 spools);
         try (Delivery delivery = Delivery.begin(
-                store, outgoing, Optional.of(scanner), attributes, head.stamp().seconds())) {
+                store,
+                new DeliverySteps(outgoing, () -> features),
+                Optional.of(scanner),
+                attributes,
+                head.stamp().seconds())) {
             delivery.write(message, 0, message.length);
             return delivery.finish(head, likeness, moved) instanceof StoreDelivery.Outcome.Answered(Answer answer)
                     ? answer.line()
@@ -230,7 +236,7 @@ class ScannedDeliveryTest {
 
     @Test
     void scriptsSeeTheVerdictAndRefuseOnlyForAllRecipients() {
-        outgoing = new SieveRules(Outgoing.NONE, () -> image, () -> null, Clock.systemUTC());
+        features = List.of(new SieveRules(Outgoing.NONE, () -> image, () -> null, Clock.systemUTC()));
         byte[] script = """
             require ["spamtest", "virustest", "fileinto", "mailbox", "ereject"];
             if virustest "5" { fileinto :create "Infected"; } elsif spamtest "10" { ereject "no"; }
@@ -450,7 +456,7 @@ class ScannedDeliveryTest {
 
     @Test
     void whatAnotherServerHasAcceptedIsScannedIfNeedBeButNeverBounced() {
-        attributes = Attributes.NONE.with(HandOver.ACCEPTED).with(Attributes.SCANNED, "other");
+        attributes = Attributes.NONE.with(DeliveryHead.ACCEPTED).with(Attributes.SCANNED, "other");
         assertThat(send("1", saying("!VIRUS"), ANN)).startsWith("250");
         assertThat(send("2", saying("!ENCRYPTED"), ANN)).startsWith("250");
         engine.stop();
@@ -551,7 +557,7 @@ class ScannedDeliveryTest {
 
     @Test
     void scriptsWorkWithSenderListsAndTheJournal() {
-        outgoing = new SieveRules(Outgoing.NONE, () -> image, () -> null, Clock.systemUTC());
+        features = List.of(new SieveRules(Outgoing.NONE, () -> image, () -> null, Clock.systemUTC()));
         byte[] script = "require [\"spamtest\", \"ereject\"]; if spamtest \"10\" { ereject \"no\"; }".getBytes(UTF_8);
         SieveScripts.change(store, ANN, ClusterImage.RULES_LEVEL, all -> all.activate(all.put("a", script, 1), 1));
         write(UpdateRegistry.Write.put(JournalRules.TABLE, JournalRules.CLUSTER, "in@archive.example"));

@@ -245,7 +245,7 @@ final class Attempt {
             Downgrade.Source source = forwarded.isPresent()
                     ? forwarded.get()::open
                     : () -> new BodyStream(store.bodies().open(message.bodyId()), message.length());
-            Optional<LoopField> loop = DirectRelay.missingField(message, away.getFirst());
+            Optional<LoopField> loop = LoopField.missingIn(message, away.getFirst());
             if (loop.isPresent()) {
                 StoredHeader header = new StoredHeader(store, message);
                 if (loop.get().isIn(header)) {

@@ -18,8 +18,8 @@ import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.intake.HandOver;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirect;
 import org.posthouse.directory.Redirects;
@@ -98,7 +98,7 @@ public record DirectMail(
         Supplier<IOException> offline = () -> new IOException("the mailbox is not online");
         Optional<MailStore> here = ways.here(message.virtualServer());
         Optional<Answer> answer = here.isPresent()
-                ? HandOver.to(here.get(), ways.outgoing(), Optional.empty(), message)
+                ? HandOver.to(here.get(), ways.steps(), Optional.empty(), message)
                 : HandOver.to(ways.owner(message.virtualServer()).orElseThrow(offline), message, PATIENCE);
         if (!answer.orElseThrow(offline).positive()) {
             throw new IOException(answer.get().line());

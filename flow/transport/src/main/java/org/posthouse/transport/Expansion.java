@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.DirectRelay;
 import org.posthouse.delivery.Dsn;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.senders.UserSenders;
@@ -179,7 +180,7 @@ final class Expansion {
                 given,
                 name,
                 redirects.isOnOldServer(name)
-                        ? attributes.without(Attributes.BLIND).with(QueueView.OLD_SERVER)
+                        ? attributes.without(Attributes.BLIND).with(DirectRelay.OLD_SERVER)
                         : attributes);
     }
 

@@ -5,9 +5,10 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
-import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.Heading;
+import org.posthouse.delivery.intake.HandOver;
 import org.posthouse.delivery.journal.JournalReport;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.directory.Redirect;
@@ -56,7 +57,7 @@ record Journaling(Postmaster postmaster, ClusterImage image) {
     private Action.Enqueue entry(Queued message, String id, String scope, String to, HandOver.Content content) {
         // No engine or script may discard a report, and a redirect of one would be journaled again.
         Attributes attributes =
-                Attributes.NONE.with(Attributes.SCANNED, Attributes.EXEMPT).with(HandOver.KEPT);
+                Attributes.NONE.with(Attributes.SCANNED, Attributes.EXEMPT).with(DeliveryHead.KEPT);
         if (message.attributes().has(Attributes.REQUIRE_TLS)) {
             attributes = attributes.with(Attributes.REQUIRE_TLS);
         }

@@ -1,5 +1,11 @@
 package org.posthouse.transport;
 
+import java.util.Optional;
+import org.posthouse.delivery.DirectRelay;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.Attributes;
+import org.posthouse.mailstore.Queued;
+
 /// The header field by which a redirect recognises a message that it has sent on before.
 ///
 /// @param mark ASCII, whatever the address is
@@ -9,6 +15,13 @@ record LoopField(String mark) {
 
     static LoopField of(String redirectName) {
         return new LoopField(Expansion.hash(redirectName));
+    }
+
+    /// Returns the field that a message queued by [DirectRelay] has yet to be checked for, and to be given.
+    static Optional<LoopField> missingIn(Queued message, Action.Onward whom) {
+        return whom.attributes().has(DirectRelay.UNMARKED)
+                ? message.attributes().get(Attributes.FORWARDED_BY).map(LoopField::of)
+                : Optional.empty();
     }
 
     boolean isIn(StoredHeader header) {

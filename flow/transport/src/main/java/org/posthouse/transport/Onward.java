@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.HandOver;
-import org.posthouse.delivery.RoomCheck;
 import org.posthouse.delivery.SentCopies;
+import org.posthouse.delivery.intake.HandOver;
+import org.posthouse.delivery.intake.RoomCheck;
 import org.posthouse.directory.Redirects;
 import org.posthouse.link.Link;
 import org.posthouse.mail.Octets;
@@ -97,7 +97,7 @@ final class Onward {
                 // What is in its own queue has come through its own door.
                 return HandOver.to(
                         here.get(),
-                        ways.outgoing(),
+                        ways.steps(),
                         here.get().equals(from) ? Optional.empty() : ways.scanner(virtualServer, here.get()),
                         sent);
             }

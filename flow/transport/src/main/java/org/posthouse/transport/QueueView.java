@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.delivery.DirectRelay;
 import org.posthouse.mail.SenderTags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -12,8 +13,6 @@ import org.posthouse.mailstore.Queued;
 
 /// What operators see of a transport queue, and which part of it they mean.
 public final class QueueView {
-    /// A flag of a recipient at a domain of ours whose mailbox an old server has.
-    static final String OLD_SERVER = "old-server";
 
     private QueueView() {}
 
@@ -94,7 +93,7 @@ public final class QueueView {
     /// By which somebody's tries are counted. An old server that is down holds up no mail for mailboxes here.
     static String domain(Action.Onward whom) {
         String domain = Addresses.domain(whom.user()).toLowerCase(Locale.ROOT);
-        return whom.attributes().has(OLD_SERVER) ? "the old server of " + domain : domain;
+        return whom.attributes().has(DirectRelay.OLD_SERVER) ? "the old server of " + domain : domain;
     }
 
     static Message of(String virtualServer, Queued message, List<Recipient> recipients) {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
-import org.posthouse.delivery.HandOver;
+import org.posthouse.delivery.DirectRelay;
 import org.posthouse.delivery.Trace;
+import org.posthouse.delivery.rules.AutomaticMail;
 import org.posthouse.directory.Redirect;
 import org.posthouse.directory.Redirects;
 import org.posthouse.mail.EncodedWords;
@@ -31,10 +33,10 @@ final class Undeliverable {
     static final String BOUNCE = "bounce";
 
     /// A flag of a copy on its way to the mailbox that keeps it.
-    private static final String KEPT = HandOver.KEPT;
+    private static final String KEPT = DeliveryHead.KEPT;
 
     /// A header field of a report on such a copy. Its failure causes no further report, even if it left and came back.
-    private static final String REPORT = HandOver.REPORT;
+    private static final String REPORT = AutomaticMail.REPORT;
 
     /// The queued recipient while the postmaster has no mailbox. It is no address, so each try fails and comes here.
     private static final String NO_MAILBOX = "postmaster";
@@ -144,7 +146,7 @@ final class Undeliverable {
         Action.Onward whom = new Action.Onward(
                 user.isPresent() ? mailbox : postmasterAddress,
                 mailbox,
-                redirects.isOnOldServer(mailbox) ? Attributes.NONE.with(QueueView.OLD_SERVER) : Attributes.NONE);
+                redirects.isOnOldServer(mailbox) ? Attributes.NONE.with(DirectRelay.OLD_SERVER) : Attributes.NONE);
         return new DeliveryPlan(id, "", List.of(), List.of(whom), attributes, postmaster.stamp()).entry(body);
     }
 

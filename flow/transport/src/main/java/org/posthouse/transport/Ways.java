@@ -1,9 +1,9 @@
 package org.posthouse.transport;
 
 import java.util.Optional;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
-import org.posthouse.delivery.ServerScanner;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 
@@ -18,9 +18,9 @@ public interface Ways {
         return Optional.empty();
     }
 
-    /// What hears of deliveries on this node.
-    default Outgoing outgoing() {
-        return Outgoing.NONE;
+    /// What happens to mail that is delivered on this node.
+    default DeliverySteps steps() {
+        return DeliverySteps.LOCAL_ONLY;
     }
 
     /// How much the users of this node's virtual servers may store.

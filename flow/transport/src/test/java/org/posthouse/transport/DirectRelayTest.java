@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.NewBody;
@@ -87,7 +86,7 @@ class DirectRelayTest extends MailFlowFixture {
     void earlierReleasesStillFindARedirectInTheQueue() {
         var whom = new Action.Onward(OLD, "migration:" + OLD);
         var local = new Action.Deliver("d1", List.of(), new NewBody.Inline(new byte[1]), new Action.Stamp(0, 0));
-        var _ = new DirectRelay(Outgoing.NONE, () -> ClusterImage.THROUGHPUT_LEVEL - 1)
+        var _ = outgoingAt(ClusterImage.THROUGHPUT_LEVEL - 1)
                 .enqueue(vs1, new Action.Enqueue(local, EVE, List.of(whom)), SOON);
         assertThat(vs1.deliveries().queued(0, 1).getFirst().onward()).containsExactly(whom);
     }

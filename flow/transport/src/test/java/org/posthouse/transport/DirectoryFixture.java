@@ -21,6 +21,9 @@ import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.MailingList.Posting;
 import org.posthouse.cluster.flow.Connector;
+import org.posthouse.delivery.ClusterOutgoing;
+import org.posthouse.delivery.HourlyLimit;
+import org.posthouse.delivery.Outgoing;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.ExternalPasswords;
 import org.posthouse.directory.Redirects;
@@ -98,5 +101,10 @@ abstract class DirectoryFixture extends TransportFixture {
                         List.of(),
                         List.of()),
                 false));
+    }
+
+    /// Returns the way out of a node that has just started.
+    Outgoing outgoingAt(int featureLevel) {
+        return new ClusterOutgoing(_ -> true, () -> featureLevel, new HourlyLimit(() -> image.directory(), _ -> {}));
     }
 }

@@ -11,14 +11,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.MailingList.Posting;
 import org.posthouse.cluster.directory.MovingUsers;
 import org.posthouse.delivery.Dsn;
-import org.posthouse.delivery.HourlyLimit;
-import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderSettings;
@@ -70,8 +69,7 @@ class ForwardingTest extends DirectoryFixture {
     /// @return what has left the cluster for it
     private List<ScriptedServer.Mail> take(Action.Enqueue message) {
         int before = server.received.size();
-        Action.Delivered _ =
-                new HourlyLimit(Outgoing.NONE, () -> image.directory(), _ -> {}).enqueue(vs1, message, SOON);
+        Action.Delivered _ = outgoingAt(ClusterImage.THROUGHPUT_LEVEL - 1).enqueue(vs1, message, SOON);
         Wait.until("all is done", () -> vs1.deliveries().queued(0, 100).stream()
                 .allMatch(each -> each.notes().held()));
         return server.received.stream().skip(before).toList();

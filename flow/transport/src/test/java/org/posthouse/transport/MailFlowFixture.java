@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Outgoing;
-import org.posthouse.delivery.ServerScanner;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -53,7 +54,7 @@ abstract class MailFlowFixture extends DirectoryFixture {
                 SmtpOptions.of("mx.example.org", "example.org"),
                 new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
                 SmtpServer.Surroundings.real());
-        Outgoing outgoing = new Outgoing() {
+        Outgoing judged = new Outgoing() {
             @Override
             public Optional<Answer> refusal(String virtualServer) {
                 return Optional.empty();
@@ -61,7 +62,7 @@ abstract class MailFlowFixture extends DirectoryFixture {
 
             @Override
             public Action.Delivered enqueue(MailStore store, Action.Enqueue mail, Duration deadline) {
-                return new DirectRelay(Outgoing.NONE, () -> image.featureLevel())
+                return outgoingAt(image.featureLevel())
                         .enqueue(
                                 store,
                                 new Action.Enqueue(
@@ -86,7 +87,7 @@ abstract class MailFlowFixture extends DirectoryFixture {
                     vs1,
                     addresses(),
                     user -> quotas.getOrDefault(user, 0L),
-                    rules.apply(outgoing),
+                    features.isEmpty() ? new DeliverySteps(judged, List::of) : steps(),
                     () -> Duration.ZERO,
                     scanner)) {
                 smtp.serve(conversation, role, reception);

@@ -13,12 +13,11 @@ import org.junit.jupiter.api.Timeout;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.Delivery;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.MovedRecipients;
-import org.posthouse.delivery.Outgoing;
-import org.posthouse.delivery.StoreDelivery;
 import org.posthouse.delivery.Vacation;
+import org.posthouse.delivery.intake.Delivery;
+import org.posthouse.delivery.intake.StoreDelivery;
 import org.posthouse.delivery.rules.AdminScript;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mailstore.Action;
@@ -65,8 +64,7 @@ class RetryAfterMoveTest extends SieveFixture {
                 text.length,
                 List.of(onward),
                 Attributes.NONE);
-        try (Delivery delivery =
-                Delivery.begin(store, rules.apply(Outgoing.NONE), Optional.empty(), Attributes.NONE, 1000)) {
+        try (Delivery delivery = Delivery.begin(store, steps(), Optional.empty(), Attributes.NONE, 1000)) {
             delivery.write(text, 0, text.length);
             return delivery.finish(head, Action.Likeness.NONE, MovedRecipients.of(store, head))
                             instanceof StoreDelivery.Outcome.Answered(Answer answer)
@@ -194,7 +192,7 @@ class RetryAfterMoveTest extends SieveFixture {
 
     @Test
     void aRelayedRecipientIsQueuedOnceThoughTheRetryHasTwoForTheQueue() throws IOException {
-        rules = _ -> new DirectRelay(Outgoing.NONE, () -> image.featureLevel());
+        outgoing = outgoingAt(image.featureLevel());
         String user = newUser(0);
         String old = "old@example.org";
         Action.Onward relayed = new Action.Onward(old, new Redirect(Redirect.Kind.MIGRATION, old).name());

@@ -78,7 +78,7 @@ class SentCopiesTest extends SieveFixture {
                 SmtpOptions.of("mail.example.org", "example.org"),
                 new LoginThrottle(LoginThrottle.Limits.DEFAULT, System::nanoTime),
                 new Book(),
-                new Submitter.Intake("vs1", vs1, _ -> 0, rules.apply(null), Optional::empty, _ -> Optional.empty()));
+                new Submitter.Intake("vs1", vs1, _ -> 0, steps(), Optional::empty, _ -> Optional.empty()));
         var client = new Submitter.Client(ANN, InetAddress.getLoopbackAddress());
         byte[] bytes = text(from, subject).getBytes(UTF_8);
         var accepted = (Submitter.Accepted) submitter.check(

@@ -13,13 +13,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.HandOver;
-import org.posthouse.delivery.HourlyLimit;
-import org.posthouse.delivery.Outgoing;
-import org.posthouse.delivery.VacationReplies;
+import org.posthouse.delivery.intake.HandOver;
 import org.posthouse.delivery.rules.AdminScript;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.delivery.rules.SieveScripts;
+import org.posthouse.delivery.rules.VacationReplies;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.CommandId;
@@ -40,10 +38,10 @@ abstract class SieveFixture extends MailFlowFixture {
     @BeforeEach
     void addRules() {
         InstantSource clock = () -> now;
-        Outgoing limit = new HourlyLimit(_ -> Optional.empty(), () -> image.directory(), _ -> {});
-        Outgoing replies = new VacationReplies(limit, () -> image.directory(), clock);
-        Outgoing sieve = new SieveRules(replies, () -> image, this::addresses, clock.withZone(ZoneOffset.UTC));
-        rules = _ -> sieve;
+        outgoing = outgoingAt(ClusterImage.FEATURE_LEVEL);
+        features = List.of(
+                new SieveRules(outgoing, () -> image, this::addresses, clock.withZone(ZoneOffset.UTC)),
+                new VacationReplies(outgoing, () -> image.directory(), clock));
     }
 
     /// Activates a script named `main`, with all extensions required in its first line.
@@ -76,7 +74,7 @@ abstract class SieveFixture extends MailFlowFixture {
         var stamp = new Action.Stamp(1000, 0);
         var message = new HandOver.Message(
                 id, "vs1", EVE, List.of(users), stamp, bytes.length, attributes, out -> out.write(bytes));
-        return HandOver.to(store, rules.apply(Outgoing.NONE), Optional.empty(), message);
+        return HandOver.to(store, steps(), Optional.empty(), message);
     }
 
     /// The names of a user's folders, once for each message in them.

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.delivery.AddressBook;
+import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.Outgoing;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.Redirects;
 import org.posthouse.link.Link;
@@ -74,8 +75,15 @@ public abstract class TransportFixture {
     Transport.Settings settings = QUICK;
     Transport transport;
 
-    /// Wraps what deliveries are made with.
-    volatile UnaryOperator<Outgoing> rules = UnaryOperator.identity();
+    /// These have a say in deliveries.
+    volatile List<DeliveryFeature> features = List.of();
+
+    /// Takes the mail that deliveries queue.
+    volatile Outgoing outgoing = Outgoing.NONE;
+
+    DeliverySteps steps() {
+        return new DeliverySteps(outgoing, () -> features);
+    }
 
     final Map<String, Long> quotas = new ConcurrentHashMap<>();
 
@@ -139,8 +147,8 @@ public abstract class TransportFixture {
             }
 
             @Override
-            public Outgoing outgoing() {
-                return rules.apply(Outgoing.NONE);
+            public DeliverySteps steps() {
+                return TransportFixture.this.steps();
             }
 
             @Override

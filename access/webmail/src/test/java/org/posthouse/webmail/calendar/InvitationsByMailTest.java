@@ -21,16 +21,18 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.SendRight;
-import org.posthouse.delivery.Delivery;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.intake.Delivery;
+import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.delivery.senders.MessageSender;
 import org.posthouse.delivery.senders.SenderAction;
 import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.scheduling.BookingPolicy;
+import org.posthouse.scheduling.IncomingInvitations;
 import org.posthouse.scheduling.ScheduleInbox;
 import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.scheduling.share.Grants;
@@ -73,7 +75,10 @@ class InvitationsByMailTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             try (Delivery delivery = Delivery.begin(
                     web.store,
-                    new IncomingInvitations(Outgoing.NONE, web::scheduler),
+                    new DeliverySteps(
+                            Outgoing.NONE,
+                            () -> List.of(
+                                    new IncomingInvitations(web.scheduler().filer()))),
                     Optional.empty(),
                     attributes,
                     0)) {

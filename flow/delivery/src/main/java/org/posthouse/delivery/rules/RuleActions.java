@@ -44,7 +44,8 @@ record RuleActions(RuleRecipient recipient, RuleDecision decision) {
             if (!reached && copy.owner().isEmpty()) {
                 reached = true;
                 DeliveryPlan plan = plan(recipient.head().deliveryId(), copy, Attributes.NONE);
-                Action.Delivered done = plan.commit(store(), recipient.rules(), edited(copy.edits()), likeness);
+                Action.Delivered done =
+                        plan.commit(store(), recipient.rules().outgoing, edited(copy.edits()), likeness);
                 Trace.delivered(plan, done, _ -> copy.by());
             } else if (!copy.plain() && isDue("copy " + i)) {
                 file("copy " + i, copy, edited(copy.edits()));
@@ -175,7 +176,7 @@ record RuleActions(RuleRecipient recipient, RuleDecision decision) {
                 new Action.Stamp(now.toEpochSecond(), now.getOffset().getTotalSeconds() / 60);
         Attributes recorded = attributes.with(RuleMail.of(store(), recipient.user()));
         new DeliveryPlan(recipient.id(step), sender, List.of(), to, recorded, stamp)
-                .commit(store(), recipient.rules(), body, Action.Likeness.NONE);
+                .commit(store(), recipient.rules().outgoing, body, Action.Likeness.NONE);
     }
 
     /// Return-Path stays the first field, where the transport expects it.

@@ -13,17 +13,14 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.AutomaticMail;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryIds;
-import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.Heading;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.Targets;
 import org.posthouse.delivery.Trace;
 import org.posthouse.delivery.Vacation;
-import org.posthouse.delivery.VacationReplies;
 import org.posthouse.delivery.rules.RuleDecision.Copy;
 import org.posthouse.delivery.rules.RuleDecision.Edit;
 import org.posthouse.delivery.rules.RuleDecision.Forward;
@@ -259,7 +256,7 @@ final class RuleDecider {
     }
 
     private boolean canSend(Origin origin) {
-        Optional<Answer> refused = recipient.rules().refusal(head.virtualServer());
+        Optional<Answer> refused = recipient.rules().outgoing.refusal(head.virtualServer());
         refused.ifPresent(answer -> report(origin, answer.text()));
         return refused.isEmpty();
     }
@@ -268,7 +265,7 @@ final class RuleDecider {
         boolean silent = head.sender().isEmpty() || head.attributes().senderSuspect();
         // A queue would keep for the postmaster what it cannot bounce, and a legal hold covers all that was accepted.
         if (alone
-                && !(head.attributes().has(HandOver.ACCEPTED)
+                && !(head.attributes().has(DeliveryHead.ACCEPTED)
                         && (silent || recipient.holdAccount().isPresent()))) {
             refusal = RuleNotices.refusal(reject);
         }

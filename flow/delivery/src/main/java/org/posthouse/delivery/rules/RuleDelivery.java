@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.Arrived;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.DeliveryStep;
+import org.posthouse.delivery.IncomingMail;
 import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.Targets;
 import org.posthouse.delivery.Trace;
@@ -31,7 +32,7 @@ import org.posthouse.sieve.SieveMessage;
 
 /// One attempt at a delivery in which some recipient has scripts. It decides for all, records the decisions that take
 /// more than the delivery's own log entry, and then commits. A retry replays what is recorded.
-public final class RuleDelivery {
+final class RuleDelivery {
     /// Longer than the store remembers a delivery id.
     private static final long DECISION_SECONDS = 86_400;
 
@@ -83,12 +84,12 @@ public final class RuleDelivery {
     }
 
     /// Whether an earlier attempt has recorded a decision.
-    public boolean begun() {
+    boolean begun() {
         return addressees.stream().anyMatch(each -> each.recorded);
     }
 
-    /// After [#commit], the users who have the message, and not as junk.
-    public List<String> keeping() {
+    /// Returns the users who have the message, and not as junk.
+    private List<String> keeping() {
         return addressees.stream()
                 .filter(each -> !each.recipient.head().attributes().has(Attributes.JUNK))
                 .filter(each -> each.decision.copies().stream()
@@ -98,18 +99,10 @@ public final class RuleDelivery {
                 .toList();
     }
 
-    /// @return the refusal, if all recipients reject the message
-    public Optional<Answer> commit(NewBody body, Action.Likeness likeness) throws IOException {
-        if (body instanceof NewBody.Inline inline) {
-            return commit(SieveMessage.of(inline.bytes()), body, likeness);
-        }
-        try (MailStore.Body staged = store.bodies().open((NewBody.Staged) body)) {
-            SieveMessage.Source source = (at, into) -> staged.read(at, into, 0, into.length);
-            return commit(SieveMessage.of(body.length(), source), body, likeness);
-        }
-    }
-
-    private Optional<Answer> commit(SieveMessage message, NewBody body, Action.Likeness likeness) throws IOException {
+    /// Files the message, or refuses it if all recipients reject it.
+    void commit(IncomingMail mail) throws IOException {
+        SieveMessage message = read(mail);
+        Action.Likeness likeness = mail.likeness();
         Epoch epoch = store.enter();
         for (Addressee each : addressees) {
             Attributes own = new UserSenders(store, each.user).apply(key, head.sender(), head.attributes());
@@ -123,10 +116,11 @@ public final class RuleDelivery {
             store.confirm(epoch);
             addressees.forEach(
                     each -> each.recipient.trace(Trace.Event.REFUSED, List.of(each.user), each.decision.dropped()));
-            return refusal;
+            mail.refuse(refusal.get());
+            return;
         }
         addressees.forEach(this::record);
-        commitShared(body, likeness);
+        commitShared(mail.body(), likeness);
         List<String> answering = new ArrayList<>();
         for (int i = 0; i < addressees.size(); i++) {
             Addressee each = addressees.get(i);
@@ -137,14 +131,24 @@ public final class RuleDelivery {
                 answering.add(each.user);
             }
         }
-        rules.delivered(store, new Arrived(head.sender(), answering, head.attributes(), message::header));
-        // Last, so that the sender's retry after a failure is not taken for a duplicate.
+        mail.markFiled(new IncomingMail.Filed(answering, this::keeping, message::header));
+        mail.later(DeliveryStep.Stage.DUPLICATES, _ -> rememberDuplicates());
+    }
+
+    private static SieveMessage read(IncomingMail mail) {
+        if (mail.body() instanceof NewBody.Inline inline) {
+            return SieveMessage.of(inline.bytes());
+        }
+        MailStore.Body staged = mail.staged();
+        return SieveMessage.of(mail.body().length(), (at, into) -> staged.read(at, into, 0, into.length));
+    }
+
+    private void rememberDuplicates() {
         for (Addressee each : addressees) {
             if (!each.decision.duplicates().isEmpty()) {
                 each.recipient.records(RuleRecipient.DUPLICATES).putAll(each.decision.duplicates(), key);
             }
         }
-        return Optional.empty();
     }
 
     private static boolean wantsOutOfOffice(RuleDecision decision) {
@@ -216,7 +220,7 @@ public final class RuleDelivery {
         IntStream.range(0, head.onward().size()).forEach(i -> keys.add(addressees.size() + i));
         if (!keys.isEmpty()) {
             var plan = new DeliveryPlan(key, head.sender(), targets, head.onward(), head.attributes(), head.stamp());
-            Trace.delivered(plan, plan.commit(store, rules, body, only(likeness, keys)), causes::get);
+            Trace.delivered(plan, plan.commit(store, rules.outgoing, body, only(likeness, keys)), causes::get);
         }
     }
 

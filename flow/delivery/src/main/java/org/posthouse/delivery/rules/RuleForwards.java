@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.DeliveryIds;
-import org.posthouse.delivery.HandOver;
 import org.posthouse.delivery.ScanOrigin;
 import org.posthouse.delivery.rules.RuleDecision.Edit;
 import org.posthouse.directory.Redirect;
@@ -39,7 +38,7 @@ final class RuleForwards {
         if (marks.contains(mark(recipient)) || marks.size() >= HOPS_MAX) {
             return Optional.of("it is in a loop");
         }
-        return recipient.sender().isEmpty() && header.first(HandOver.REPORT) != null
+        return recipient.sender().isEmpty() && header.first(AutomaticMail.REPORT) != null
                 ? Optional.of("it reports a failed forward")
                 : Optional.empty();
     }
@@ -64,7 +63,7 @@ final class RuleForwards {
         Attributes attributes = recipient
                 .head()
                 .attributes()
-                .without(HandOver.ACCEPTED, DeliveryHead.PARTIAL)
+                .without(DeliveryHead.ACCEPTED, DeliveryHead.PARTIAL)
                 .with(ScanOrigin.RECIPIENTS, forward.address() + "\n")
                 .with(Attributes.FORWARDED_BY, by.name());
         // Other edits make it something that its author has not written.

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.DeliveryIds;
-import org.posthouse.delivery.VacationReplies;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.NewField;
 import org.posthouse.mail.NewPart;

@@ -1,7 +1,7 @@
 package org.posthouse.delivery.rules;
 
+import java.io.IOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,21 +9,21 @@ import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.AddressBook;
-import org.posthouse.delivery.Answer;
-import org.posthouse.delivery.Arrived;
+import org.posthouse.delivery.DeliveryFeature;
 import org.posthouse.delivery.DeliveryHead;
-import org.posthouse.delivery.HandOver;
+import org.posthouse.delivery.DeliveryStep;
+import org.posthouse.delivery.IncomingMail;
 import org.posthouse.delivery.Outgoing;
-import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.records.RecordKind;
 
-/// Adds Sieve to a node's deliveries.
-public final class SieveRules implements Outgoing {
+/// Runs Sieve scripts on incoming mail.
+public final class SieveRules implements DeliveryFeature, DeliveryStep {
     final Supplier<ClusterImage> image;
     final Supplier<AddressBook> addresses;
     final Clock clock;
     final ScriptCache scripts = new ScriptCache();
-    private final Outgoing outgoing;
+    final Outgoing outgoing;
 
     /// @param clock in the zone of date tests
     public SieveRules(Outgoing outgoing, Supplier<ClusterImage> image, Supplier<AddressBook> addresses, Clock clock) {
@@ -52,24 +52,43 @@ public final class SieveRules implements Outgoing {
     }
 
     @Override
-    public Optional<RuleDelivery> rules(MailStore store, DeliveryHead head) {
-        return head.attributes().has(HandOver.KEPT)
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(
+                SieveScripts.SOURCES,
+                SieveScripts.ACTIVE,
+                ScriptError.KIND,
+                RuleDecision.KIND,
+                RuleRecipient.DUPLICATES,
+                RuleRecipient.REPLIES);
+    }
+
+    @Override
+    public List<DeliveryStep> deliverySteps() {
+        return List.of(this);
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.SCRIPTS;
+    }
+
+    @Override
+    public void run(IncomingMail mail) throws IOException {
+        Optional<RuleDelivery> rules = rules(mail.store(), mail.head());
+        if (rules.isPresent()) {
+            rules.get().commit(mail);
+        }
+    }
+
+    @Override
+    public boolean hasBegun(MailStore store, DeliveryHead head) {
+        return rules(store, head).filter(RuleDelivery::begun).isPresent();
+    }
+
+    /// Returns empty unless Sieve has a say in a delivery.
+    private Optional<RuleDelivery> rules(MailStore store, DeliveryHead head) {
+        return head.attributes().has(DeliveryHead.KEPT)
                 ? Optional.empty()
                 : Optional.of(new RuleDelivery(this, store, head)).filter(RuleDelivery::applies);
-    }
-
-    @Override
-    public Optional<Answer> refusal(String virtualServer) {
-        return outgoing.refusal(virtualServer);
-    }
-
-    @Override
-    public Action.Delivered enqueue(MailStore store, Action.Enqueue message, Duration deadline) {
-        return outgoing.enqueue(store, message, deadline);
-    }
-
-    @Override
-    public void delivered(MailStore store, Arrived message) {
-        outgoing.delivered(store, message);
     }
 }

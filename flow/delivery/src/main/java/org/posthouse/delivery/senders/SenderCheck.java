@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.DeliveryHead;
-import org.posthouse.delivery.HandOver;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
@@ -29,7 +28,7 @@ public final class SenderCheck {
     /// Our own users are not blocked. The virtual server that accepts a message blocks it for all others too.
     private Optional<MessageSender.Match> byAdministrators(String recipient) {
         boolean blockable =
-                !head.attributes().has(Attributes.ACCOUNT) && !head.attributes().has(HandOver.ACCEPTED);
+                !head.attributes().has(Attributes.ACCOUNT) && !head.attributes().has(DeliveryHead.ACCEPTED);
         return byDomain.computeIfAbsent(Addresses.domain(recipient), domain -> table.match(sender, domain))
                 .filter(match -> blockable || !match.blocks());
     }

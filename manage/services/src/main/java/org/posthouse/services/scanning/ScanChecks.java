@@ -18,7 +18,7 @@ import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.flow.EngineHealth;
 import org.posthouse.cluster.flow.Scanning;
-import org.posthouse.delivery.ScanPolicies;
+import org.posthouse.delivery.scanning.ScanPolicies;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.Purpose;
 import org.posthouse.scan.WorstCase;

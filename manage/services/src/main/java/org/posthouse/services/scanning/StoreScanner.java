@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
-import org.posthouse.delivery.ServerScanner;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.quarantine.VirusScanner;
 import org.posthouse.scan.Bias;
 import org.posthouse.scan.Body;

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,6 +16,7 @@ import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.flow.ScanRule;
+import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.senders.SenderTable;
 import org.posthouse.directory.Redirect;
@@ -38,7 +39,7 @@ public record ScanPolicies(ClusterImage image) {
     }
 
     /// @param account who logged in to send; `""` for nobody
-    Incident.Source direction(String account, String recipient) {
+    public Incident.Source direction(String account, String recipient) {
         if (account.isEmpty()) {
             return Incident.Source.INCOMING;
         }
@@ -111,7 +112,7 @@ public record ScanPolicies(ClusterImage image) {
     }
 
     /// What marks a subject.
-    String tag(String kind) {
+    public String tag(String kind) {
         String tag = image.settings().get(MailSettings.SCAN_SUBJECT_TAG);
         return !tag.isEmpty()
                 ? tag
@@ -129,7 +130,7 @@ public record ScanPolicies(ClusterImage image) {
     }
 
     /// Whether sender lists or journal rules have to see each message, with or without engines.
-    boolean checksEnvelopes() {
+    public boolean checksEnvelopes() {
         return !new SenderTable(image).isEmpty()
                 || !new JournalRules(image).scopes().isEmpty();
     }

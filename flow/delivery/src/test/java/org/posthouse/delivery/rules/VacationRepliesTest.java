@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.DeliveryIds;
+import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.Vacation;
+import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.intake.HandOver;
 import org.posthouse.delivery.senders.SenderAction;
 import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.mailstore.Action;
@@ -56,7 +62,9 @@ class VacationRepliesTest {
     private final String stranger = UUID.randomUUID() + "@far.example";
     private Instant now = BEGIN;
     private Attributes attributes = Attributes.NONE;
-    private final Outgoing replies = new VacationReplies(_ -> Optional.empty(), () -> DIRECTORY, () -> now);
+    private final Outgoing outgoing = _ -> Optional.empty();
+    private final DeliverySteps replies =
+            new DeliverySteps(outgoing, () -> List.of(new VacationReplies(outgoing, () -> DIRECTORY, () -> now)));
 
     private static DirectoryImage.User user(String address) {
         return new DirectoryImage.User(address, "", "vs1", true, 0);

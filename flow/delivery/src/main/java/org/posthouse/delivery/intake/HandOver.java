@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.intake;
 
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
 import org.posthouse.link.Opening;
@@ -26,19 +29,11 @@ import org.slf4j.LoggerFactory;
 /// Hands a message to the owner of its mailboxes over a link, once: a front end's messages, and those that go on from
 /// a transport queue. The other side is [DeliverService].
 public final class HandOver {
-    /// An attribute of what comes from a queue: its sender has had a 250.
-    public static final String ACCEPTED = "accepted";
-
-    /// An attribute of an undeliverable message on its way to the mailbox that keeps it. No rules apply to it.
-    public static final String KEPT = "kept";
-
-    /// A header field of the report on such a message.
-    public static final String REPORT = "X-Posthouse-Report";
 
     private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
     private static final int ANSWER_BYTES_MAX = 4096;
     private static final int STREAM_BYTES = 32 << 10;
-    private static final int HEAD_BYTES = 512; // as a rule
+    private static final int HEAD_BYTES = 512; // enough for most heads
 
     private HandOver() {}
 
@@ -64,7 +59,14 @@ public final class HandOver {
             Content content) {
         private DeliveryHead head() {
             return new DeliveryHead(
-                    deliveryId, virtualServer, sender, users, stamp, length, List.of(), attributes.with(ACCEPTED));
+                    deliveryId,
+                    virtualServer,
+                    sender,
+                    users,
+                    stamp,
+                    length,
+                    List.of(),
+                    attributes.with(DeliveryHead.ACCEPTED));
         }
     }
 
@@ -77,11 +79,11 @@ public final class HandOver {
         return over(owner, head.opening(Map.of()), head, message.content(), answerWithin, _ -> {});
     }
 
-    /// The same where this node is the owner.
+    /// Tries once where this node is the owner.
     public static Optional<Answer> to(
-            MailStore store, Outgoing outgoing, Optional<ServerScanner> scanner, Message message) throws IOException {
+            MailStore store, DeliverySteps steps, Optional<ServerScanner> scanner, Message message) throws IOException {
         try (Delivery delivery = Delivery.begin(
-                store, outgoing, scanner, message.attributes(), message.stamp().seconds())) {
+                store, steps, scanner, message.attributes(), message.stamp().seconds())) {
             message.content().copyTo(new BlockOutput() {
 
                 @Override

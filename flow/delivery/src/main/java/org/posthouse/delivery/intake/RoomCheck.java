@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.intake;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.Quotas;
+import org.posthouse.delivery.Targets;
 import org.posthouse.directory.FolderAddress;
 import org.posthouse.link.Link;
 import org.posthouse.link.Opening;

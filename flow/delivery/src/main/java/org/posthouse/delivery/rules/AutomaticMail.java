@@ -1,13 +1,17 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.rules;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.posthouse.delivery.scanning.MessageEditor;
 import org.posthouse.mail.Headers;
 
 /// Knows mail that must get no automatic reply (RFC 3834 section 2): what programs and lists send, and what probably
 /// has a forged sender.
 public final class AutomaticMail {
+    /// A header field of the report on an undeliverable message.
+    public static final String REPORT = "X-Posthouse-Report";
+
     private static final Pattern PROGRAMS = Pattern.compile("(?i)(mailer-daemon|listserv|majordomo|owner-.*"
             + "|.*-(request|owner|bounces?)|bounces?(-.*)?|(do[-_.]?not|no)[-_.]?reply.*)(\\+.*)?@.*");
     private static final Pattern SUPPRESSED = Pattern.compile("\\b(all|oof|autoreply)\\b");

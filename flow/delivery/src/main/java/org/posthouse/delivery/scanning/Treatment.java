@@ -1,9 +1,10 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.delivery.Incident;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.ScanAction;
 import org.posthouse.scan.Verdict;
@@ -15,7 +16,7 @@ import org.posthouse.scan.Verdict;
 /// @param kind of the gravest find
 /// @param label for senders and recipients: short, ASCII, and silent about engines and local lists
 /// @param reason for operators
-record Treatment(ScanAction action, List<Integer> removed, String kind, String label, String reason) {
+public record Treatment(ScanAction action, List<Integer> removed, String kind, String label, String reason) {
     static final String UNSCANNED = "unscanned";
 
     static Treatment of(Verdict verdict) {
@@ -46,7 +47,7 @@ record Treatment(ScanAction action, List<Integer> removed, String kind, String l
                 + (named ? " (" + name.substring(0, Math.min(name.length(), 100)) + ")" : "");
     }
 
-    static boolean isSpam(String kind) {
+    public static boolean isSpam(String kind) {
         return kind.equals("spam") || kind.equals("suspect");
     }
 
@@ -64,7 +65,7 @@ record Treatment(ScanAction action, List<Integer> removed, String kind, String l
     }
 
     /// Empty where there is no incident.
-    Optional<Incident.Outcome> outcome() {
+    public Optional<Incident.Outcome> outcome() {
         return switch (removed.isEmpty() ? action : ScanAction.REMOVE) {
             case ACCEPT, DEFER -> Optional.empty();
             case HEADER, SUBJECT -> Optional.of(Incident.Outcome.MARKED);
@@ -76,7 +77,7 @@ record Treatment(ScanAction action, List<Integer> removed, String kind, String l
     }
 
     /// For the trace.
-    String summary() {
+    public String summary() {
         return ScanPolicies.word(removed.isEmpty() ? action : ScanAction.REMOVE) + ": " + reason;
     }
 }

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.delivery.Decisions;
+import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
@@ -19,7 +21,7 @@ import org.posthouse.scan.HeaderChange;
 /// The [Decisions] on messages that are not clean, or whose header a milter changes.
 ///
 /// A memo has a line for each treatment and header edit, and a last one with each recipient's line number.
-final class ScanDecisions {
+public final class ScanDecisions {
     private static final RecordKind<Decided> KIND = RecordKind.ofServer(
             "scan-decisions",
             new RecordCodec<>(ScanDecisions::encode, ScanDecisions::decode),
@@ -31,18 +33,18 @@ final class ScanDecisions {
     private ScanDecisions() {}
 
     /// @param treatments one for each of [DeliveryHead#everybody]
-    record Decided(List<Treatment> treatments, List<HeaderChange> edits) {}
+    public record Decided(List<Treatment> treatments, List<HeaderChange> edits) {}
 
-    static Optional<Decided> find(MailStore store, DeliveryHead head) {
+    public static Optional<Decided> find(MailStore store, DeliveryHead head) {
         return decisions(store, head).find(key(head));
     }
 
     /// Whether there is one for any message with this stamp.
-    static boolean anyAt(MailStore store, long seconds) {
+    public static boolean anyAt(MailStore store, long seconds) {
         return !KIND.in(store).read(time(seconds), time(seconds), 1).isEmpty();
     }
 
-    static void keep(MailStore store, DeliveryHead head, Decided decided) {
+    public static void keep(MailStore store, DeliveryHead head, Decided decided) {
         decisions(store, head).record(key(head), decided);
     }
 

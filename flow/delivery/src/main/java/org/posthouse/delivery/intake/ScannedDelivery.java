@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.intake;
 
 import static org.posthouse.scan.ScanAction.DEFER;
 import static org.posthouse.scan.ScanAction.JUNK;
@@ -17,15 +17,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.posthouse.delivery.StoreDelivery.Outcome;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.Heading;
+import org.posthouse.delivery.Incident;
+import org.posthouse.delivery.IncomingMail;
+import org.posthouse.delivery.MovedRecipients;
+import org.posthouse.delivery.ScanOrigin;
+import org.posthouse.delivery.Spool;
+import org.posthouse.delivery.Trace;
+import org.posthouse.delivery.intake.StoreDelivery.Outcome;
 import org.posthouse.delivery.journal.JournalRules;
-import org.posthouse.delivery.rules.RuleDelivery;
+import org.posthouse.delivery.scanning.MessageEditor;
+import org.posthouse.delivery.scanning.ScanDecisions;
+import org.posthouse.delivery.scanning.ScanScores;
+import org.posthouse.delivery.scanning.ServerScanner;
+import org.posthouse.delivery.scanning.Treatment;
+import org.posthouse.delivery.scanning.Triage;
 import org.posthouse.delivery.senders.MessageSender;
 import org.posthouse.delivery.senders.SenderCheck;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.HeaderChange;
@@ -46,15 +62,15 @@ final class ScannedDelivery implements Delivery {
     private static final Map<DeliveryHead, CompletableFuture<Outcome>> UNDER_WAY = new ConcurrentHashMap<>();
 
     private final MailStore store;
-    private final Outgoing outgoing;
+    private final DeliverySteps steps;
     private final ServerScanner scanner;
     private final Spool spool;
     private boolean full;
     private MovedRecipients moved = MovedRecipients.NONE;
 
-    ScannedDelivery(MailStore store, Outgoing outgoing, ServerScanner scanner) {
+    ScannedDelivery(MailStore store, DeliverySteps steps, ServerScanner scanner) {
         this.store = store;
-        this.outgoing = outgoing;
+        this.steps = steps;
         this.scanner = scanner;
         this.spool = scanner.spools().spool("unscanned-" + SPOOLS.incrementAndGet());
     }
@@ -106,16 +122,15 @@ final class ScannedDelivery implements Delivery {
         }
         boolean trusted = scanner.trusts(head.attributes());
         // Rules that have begun without a scan decision were given a clean message.
-        if ((trusted && !senders.blocksAny())
-                || outgoing.rules(store, head).filter(RuleDelivery::begun).isPresent()) {
+        if ((trusted && !senders.blocksAny()) || steps.all().stream().anyMatch(step -> step.hasBegun(store, head))) {
             return deliver(head, likeness, message());
         }
         DeliveryHead routed = moved.queued(head);
-        if (DeliveryPlan.of(store, routed).isCommitted(store)) {
-            outgoing.delivered(store, Arrived.of(routed, () -> new MessageEditor(message()).header()));
-            // Once more, for those who have moved, and for what follows its entry: the HourlyLimit, a calendar part.
-            return routed.onward().isEmpty() && !CalendarPart.counts(head)
-                    ? StoreDelivery.accepted(head)
+        DeliveryPlan plan = DeliveryPlan.of(store, routed);
+        if (plan.isCommitted(store)) {
+            // Those who have moved, the HourlyLimit and a calendar part need the message to be uploaded again.
+            return routed.onward().isEmpty() && !CalendarFinder.counts(head)
+                    ? finishFiled(routed, plan)
                     : deliver(head, likeness, message());
         }
         Origin origin = ScanOrigin.of(head, message());
@@ -129,7 +144,7 @@ final class ScannedDelivery implements Delivery {
         }
         MessageEditor editor = editor(verdict.edits());
         List<Treatment> treatments = new Triage(
-                        scanner, editor, origin, head.attributes().has(HandOver.ACCEPTED))
+                        scanner, editor, origin, head.attributes().has(DeliveryHead.ACCEPTED))
                 .decide(verdict, head.everybody(), senders);
         for (Treatment treatment : treatments) {
             if (treatment.action() == DEFER || treatment.action() == REFUSE) {
@@ -140,6 +155,17 @@ final class ScannedDelivery implements Delivery {
         ScanDecisions.Decided decision = new ScanDecisions.Decided(treatments, verdict.edits());
         ScanDecisions.keep(store, head, decision);
         return carryOut(head, likeness, editor, decision);
+    }
+
+    /// Runs the steps that follow filing, for a message that an earlier attempt has filed.
+    private Outcome finishFiled(DeliveryHead head, DeliveryPlan plan) throws IOException {
+        NewBody none = new NewBody.Inline(new byte[0]);
+        try (IncomingMail mail = new IncomingMail(store, head, none, Action.Likeness.NONE, Optional.empty())) {
+            mail.markFiled(new IncomingMail.Filed(
+                    head.users(), () -> PlainFiling.inInbox(plan), () -> new MessageEditor(message()).header()));
+            var _ = mail.passThrough(steps.all());
+        }
+        return StoreDelivery.accepted(head);
     }
 
     private MessageEditor editor(List<HeaderChange> edits) throws IOException {
@@ -271,14 +297,14 @@ final class ScannedDelivery implements Delivery {
 
     /// Only the virtual server that accepts a message journals it.
     private List<Action.Onward> archives(DeliveryHead head) {
-        return head.attributes().has(HandOver.ACCEPTED)
+        return head.attributes().has(DeliveryHead.ACCEPTED)
                 ? List.of()
                 : new JournalRules(scanner.policies().image())
                         .copies(head.sender(), head.recipients(), head.attributes());
     }
 
     private Outcome store(DeliveryHead head, Action.Likeness likeness, Body message) throws IOException {
-        try (StoreDelivery delivery = new StoreDelivery(store, outgoing)) {
+        try (StoreDelivery delivery = new StoreDelivery(store, steps)) {
             message.copyTo(delivery::write);
             return delivery.finish(head.with(head.deliveryId(), scanner.scanned(head.attributes())), likeness, moved);
         }

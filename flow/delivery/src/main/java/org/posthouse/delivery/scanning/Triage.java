@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.posthouse.cluster.flow.ScanRule;
+import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.senders.MessageSender;
 import org.posthouse.delivery.senders.SenderCheck;
 import org.posthouse.scan.Body;
@@ -24,7 +25,7 @@ import org.posthouse.scan.WatchedEngine;
 import org.posthouse.scan.WorstCase;
 
 /// Decides what each recipient gets of a message that is not clean. It changes nothing.
-final class Triage {
+public final class Triage {
     private static final int PARTS_MAX = 100;
     private static final Set<WorstCase> PASSING =
             Set.of(WorstCase.NO_ENGINE, WorstCase.TIMEOUT, WorstCase.NONSENSE, WorstCase.SOFT_REJECT);
@@ -40,7 +41,7 @@ final class Triage {
     private record Case(List<ScanRule> rules, Optional<MessageSender.Match> listed) {}
 
     /// @param accepted whether its sender has had a 250 already, so that a refusal would be a bounce
-    Triage(ServerScanner scanner, MessageEditor editor, Origin origin, boolean accepted) {
+    public Triage(ServerScanner scanner, MessageEditor editor, Origin origin, boolean accepted) {
         this.scanner = scanner;
         this.editor = editor;
         this.origin = origin;
@@ -48,7 +49,7 @@ final class Triage {
     }
 
     /// One treatment for each recipient. Either all are refused or none.
-    List<Treatment> decide(Verdict verdict, List<String> recipients, SenderCheck senders) throws IOException {
+    public List<Treatment> decide(Verdict verdict, List<String> recipients, SenderCheck senders) throws IOException {
         ScanPolicies policies = scanner.policies();
         Map<Incident.Source, List<List<ScanRule>>> rules = new EnumMap<>(Incident.Source.class);
         Map<Case, Treatment> decided = new HashMap<>();

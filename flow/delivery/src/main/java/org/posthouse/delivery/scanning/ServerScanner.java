@@ -1,7 +1,10 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import java.io.IOException;
 import java.util.List;
+import org.posthouse.delivery.Arrival;
+import org.posthouse.delivery.IncidentSink;
+import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Origin;
@@ -38,12 +41,12 @@ public record ServerScanner(
     }
 
     /// Whether a message needs no scan here, by [Attributes#SCANNED].
-    boolean trusts(Attributes attributes) {
+    public boolean trusts(Attributes attributes) {
         String scanned = attributes.get(Attributes.SCANNED).orElse("");
         return scanned.equals(Attributes.EXEMPT) || List.of(scanned.split(",")).containsAll(fingerprints);
     }
 
-    Attributes scanned(Attributes attributes) {
+    public Attributes scanned(Attributes attributes) {
         return trusts(attributes)
                 ? attributes
                 : ScanScores.scannedBy(engines, attributes).with(Attributes.SCANNED, String.join(",", fingerprints));

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import java.util.List;
 import java.util.OptionalInt;
@@ -25,7 +25,7 @@ public final class ScanScores {
         return clean.with(attributes);
     }
 
-    static Attributes of(Treatment treatment) {
+    public static Attributes of(Treatment treatment) {
         if (treatment.label().isEmpty()) {
             return Attributes.NONE; // nothing was found, or the sender is allowed
         }

@@ -1,6 +1,10 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.intake;
 
 import java.util.Optional;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.MovedRecipients;
+import org.posthouse.delivery.scanning.ScanDecisions;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
@@ -11,15 +15,19 @@ public sealed interface Delivery extends AutoCloseable permits StoreDelivery, Sc
     /// @param seconds of its stamp
     /// @throws org.posthouse.mailstore.StoreException if the store is not open here
     static Delivery begin(
-            MailStore store, Outgoing outgoing, Optional<ServerScanner> scanner, Attributes attributes, long seconds) {
+            MailStore store,
+            DeliverySteps steps,
+            Optional<ServerScanner> scanner,
+            Attributes attributes,
+            long seconds) {
         store.enter();
         // An earlier attempt may have been decided by an engine that has since been removed.
         return scanner.isEmpty()
                         || (scanner.get().trusts(attributes)
                                 && !scanner.get().policies().checksEnvelopes()
                                 && !ScanDecisions.anyAt(store, seconds))
-                ? new StoreDelivery(store, outgoing)
-                : new ScannedDelivery(store, outgoing, scanner.get());
+                ? new StoreDelivery(store, steps)
+                : new ScannedDelivery(store, steps, scanner.get());
     }
 
     /// Takes the next bytes; a failure is kept for [#finish].

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.intake;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,9 +7,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
-import org.posthouse.delivery.rules.RuleDelivery;
-import org.posthouse.delivery.senders.UserSenders;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.CalendarPart;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.IncomingMail;
+import org.posthouse.delivery.Likeness;
+import org.posthouse.delivery.MovedRecipients;
+import org.posthouse.delivery.SentCopies;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
@@ -22,18 +26,18 @@ import org.slf4j.LoggerFactory;
 public final class StoreDelivery implements Delivery {
     private static final Logger LOG = LoggerFactory.getLogger(StoreDelivery.class);
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-    private static final AtomicLong CLIENT_REPEATS = new AtomicLong();
+
     private static final Answer JUST_MOVED = new Answer(451, "4.2.1", "a mailbox has just moved, try again later");
 
     private final MailStore store;
-    private final Outgoing outgoing;
+    private final DeliverySteps steps;
     private final MailStore.Upload upload;
-    private final CalendarPart.Hint calendarHint = new CalendarPart.Hint();
-    private RuntimeException failure; // a StoreException mostly
+    private final CalendarFinder.Hint calendarHint = new CalendarFinder.Hint();
+    private RuntimeException failure;
 
-    /// What came of it.
+    /// What came of a delivery.
     public sealed interface Outcome {
-        /// To tell the client.
+        /// The client is told this answer.
         record Answered(Answer answer) implements Outcome {}
 
         /// Nobody knows, or not here: the same delivery is to be tried again, at whoever owns the mailboxes then.
@@ -41,8 +45,8 @@ public final class StoreDelivery implements Delivery {
     }
 
     /// @throws StoreException if the store is not open here
-    StoreDelivery(MailStore store, Outgoing outgoing) {
-        this.outgoing = outgoing;
+    StoreDelivery(MailStore store, DeliverySteps steps) {
+        this.steps = steps;
         this.store = store;
         store.enter();
         this.upload = store.upload();
@@ -91,28 +95,12 @@ public final class StoreDelivery implements Delivery {
             }
             NewBody body = upload.finish();
             Optional<CalendarPart> calendar =
-                    calendarHint.found() ? CalendarPart.of(store, head, body) : Optional.empty();
-            Optional<RuleDelivery> rules = outgoing.rules(store, head);
-            if (rules.isPresent()) {
-                Optional<Answer> refusal = rules.get().commit(body, likeness);
-                calendar.ifPresent(part ->
-                        outgoing.deliveredCalendar(store, part, rules.get().keeping()));
-                return refusal.isPresent() ? new Outcome.Answered(refusal.get()) : accepted(head);
+                    calendarHint.found() ? CalendarFinder.of(store, head, body) : Optional.empty();
+            try (IncomingMail mail = new IncomingMail(store, head, body, likeness, calendar)) {
+                return mail.passThrough(steps.all())
+                        .<Outcome>map(Outcome.Answered::new)
+                        .orElseGet(() -> accepted(head));
             }
-            DeliveryPlan plan = DeliveryPlan.of(store, head, user -> new UserSenders(store, user)
-                    .apply(deliveryId, head.sender(), head.attributes()));
-            Action.Delivered delivered = plan.commit(store, outgoing, body, likeness);
-            noteRepeats(head, delivered);
-            Trace.delivered(plan, delivered);
-            outgoing.delivered(store, Arrived.of(head, store, delivered));
-            calendar.ifPresent(part -> outgoing.deliveredCalendar(
-                    store,
-                    part,
-                    plan.targets().stream()
-                            .filter(target -> target.mailbox().equals("INBOX"))
-                            .map(Action.Target::user)
-                            .toList()));
-            return accepted(head);
         } catch (StoreException e) {
             return outcome(deliveryId, e);
         } catch (IOException e) {
@@ -126,23 +114,9 @@ public final class StoreDelivery implements Delivery {
         return new Outcome.Answered(new Answer(250, "2.0.0", done + head.deliveryId()));
     }
 
-    private static void noteRepeats(DeliveryHead head, Action.Delivered delivered) {
-        for (int i = 0; i < delivered.placed().size(); i++) {
-            if (delivered.placed().get(i).came() == Action.Came.REPEATED_BY_CLIENT) {
-                LOG.info(
-                        "{} to {}: duplicate from a client that missed the reply, already stored as UID"
-                                + " {} ({} since startup)",
-                        head.deliveryId(),
-                        head.users().get(i),
-                        delivered.placed().get(i).uid(),
-                        CLIENT_REPEATS.incrementAndGet());
-            }
-        }
-    }
-
-    /// What a delivery says of itself so that its client's own repeat is known.
+    /// Returns what a client's own repeat of a delivery is recognised by.
     ///
-    /// @param kept how long it may go unheard; zero for none of this
+    /// @param kept how long a delivery whose answer was not heard is recognised; zero for not at all
     public static Action.Likeness likeness(Likeness likeness, List<String> users, List<String> apart, Duration kept) {
         return kept.isZero() ? Action.Likeness.NONE : new Action.Likeness(likeness.keys(users), apart, kept.toMillis());
     }

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.intake;
 
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -13,6 +13,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.Likeness;
+import org.posthouse.delivery.MovedRecipients;
+import org.posthouse.delivery.Quotas;
+import org.posthouse.delivery.Targets;
+import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.LinkStream;
@@ -39,12 +46,7 @@ import org.slf4j.LoggerFactory;
 /// The stream's fields `content` (SHA-256 of what the client sent, in base64) and `apart` (delivery ids, with commas
 /// between) are what a client's own repeat is known by; a front end of an earlier release leaves them out.
 public final class DeliverService implements LinkService {
-    /// Kind of the stream that brings a message.
-    public static final String DELIVER = "deliver";
-    /// Kind of the stream that brings a message for several virtual servers.
-    public static final String ENQUEUE = "enqueue";
-    /// The same where its attributes are binding: owners that would drop them do not know this kind.
-    public static final String ENQUEUE_BINDING = "enqueue-binding";
+
     /// Kind of the call that asks whether there is room for one.
     public static final String RECIPIENT = "recipient";
 
@@ -68,7 +70,7 @@ public final class DeliverService implements LinkService {
 
     private final Function<String, Optional<Served>> stores;
     private final Quotas quotas;
-    private final Outgoing outgoing;
+    private final DeliverySteps steps;
 
     /// A virtual server that takes mail on this node, open or not.
     ///
@@ -78,11 +80,10 @@ public final class DeliverService implements LinkService {
             MailStore store, Duration clientRepeats, boolean onward, Supplier<Optional<ServerScanner>> scanner) {}
 
     /// @param stores by virtual server
-    /// @param outgoing whether they take mail for other domains
-    public DeliverService(Function<String, Optional<Served>> stores, Quotas quotas, Outgoing outgoing) {
+    public DeliverService(Function<String, Optional<Served>> stores, Quotas quotas, DeliverySteps steps) {
         this.stores = stores;
         this.quotas = quotas;
-        this.outgoing = outgoing;
+        this.steps = steps;
     }
 
     @Override
@@ -93,7 +94,7 @@ public final class DeliverService implements LinkService {
                 String virtualServer = head.field("virtual-server");
                 long size = Long.parseLong(head.field("size"));
                 Optional<Answer> refusal =
-                        head.kind().equals(OUTGOING) ? outgoing.refusal(virtualServer) : Optional.empty();
+                        head.kind().equals(OUTGOING) ? steps.outgoing().refusal(virtualServer) : Optional.empty();
                 yield refusal.map(answer -> ANSWER + answer.line())
                         .orElseGet(() -> room(virtualServer, lines, size, head.fields()))
                         .getBytes(StandardCharsets.UTF_8);
@@ -150,7 +151,9 @@ public final class DeliverService implements LinkService {
     @Override
     public void stream(Link from, LinkStream stream) throws IOException {
         String kind = stream.opening().kind();
-        if (!kind.equals(DELIVER) && !kind.equals(ENQUEUE) && !kind.equals(ENQUEUE_BINDING)) {
+        if (!kind.equals(DeliveryHead.DELIVER)
+                && !kind.equals(DeliveryHead.ENQUEUE)
+                && !kind.equals(DeliveryHead.ENQUEUE_BINDING)) {
             LinkService.super.stream(from, stream);
             return;
         }
@@ -178,7 +181,7 @@ public final class DeliverService implements LinkService {
         MailStore store = served.get().store();
         try (Delivery delivery = Delivery.begin(
                 store,
-                outgoing,
+                steps,
                 served.get().scanner().get(),
                 head.attributes(),
                 head.stamp().seconds())) {
@@ -186,8 +189,9 @@ public final class DeliverService implements LinkService {
             LOG.debug("{} sent {} of {} bytes", from.peer(), head.deliveryId(), head.length());
             head = head.withTrailer(stream.opening(), data);
             // Another queue looks its recipients up again by itself.
-            MovedRecipients moved =
-                    head.attributes().has(HandOver.ACCEPTED) ? MovedRecipients.NONE : MovedRecipients.of(store, head);
+            MovedRecipients moved = head.attributes().has(DeliveryHead.ACCEPTED)
+                    ? MovedRecipients.NONE
+                    : MovedRecipients.of(store, head);
             Action.Likeness likeness =
                     likeness(head, stream.opening(), served.get().clientRepeats());
             if (!served.get().onward()) {

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,7 +15,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.delivery.rules.SieveRules;
+import org.posthouse.delivery.Decisions;
+import org.posthouse.delivery.DeliveryFeature;
+import org.posthouse.delivery.DeliveryHead;
+import org.posthouse.delivery.DeliveryIds;
+import org.posthouse.delivery.DeliveryPlan;
+import org.posthouse.delivery.DeliveryStep;
+import org.posthouse.delivery.IncomingMail;
+import org.posthouse.delivery.Outgoing;
+import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.delivery.SentCopies;
+import org.posthouse.delivery.Trace;
+import org.posthouse.delivery.Vacation;
 import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.directory.Directory;
 import org.posthouse.mail.Address;
@@ -44,16 +55,16 @@ import org.slf4j.LoggerFactory;
 /// Answers mail for users who are on [Vacation] (RFC 3834), before its sender hears that it is delivered: if the owner
 /// is lost here, the message's repeat replies. A memo says first that a sender is told, and by which delivery id; so
 /// the reply goes out once.
-public final class VacationReplies implements Outgoing {
+public final class VacationReplies implements DeliveryFeature {
     private static final Logger LOG = LoggerFactory.getLogger(VacationReplies.class);
     private static final String TOLD = "vacation/";
     private static final RecordKind<Told> KIND =
             RecordKind.ofUser(TOLD, new RecordCodec<>(Told::memo, Told::of), RecordLifetime.STORE);
-    /// In which a sender is told once.
+    /// A sender gets one reply in this period.
     private static final Duration PERIOD = Duration.ofDays(7);
-    /// For which the store surely knows a delivery id.
+    /// The store knows a delivery id for at least this long.
     private static final Duration REPEATS = Duration.ofMinutes(30);
-    /// That one user tells in a period.
+    /// A user replies to at most this many senders in a period.
     private static final int SENDERS_MAX = 1000;
     private static final int ADDRESSES_MAX = 1000;
     private static final int SUBJECT_CHARS_MAX = 200;
@@ -63,7 +74,6 @@ public final class VacationReplies implements Outgoing {
     private final Supplier<DirectoryImage> directory;
     private final InstantSource clock;
 
-    /// @param outgoing takes all other mail
     public VacationReplies(Outgoing outgoing, Supplier<DirectoryImage> directory, InstantSource clock) {
         this.outgoing = outgoing;
         this.directory = directory;
@@ -88,29 +98,25 @@ public final class VacationReplies implements Outgoing {
     }
 
     @Override
-    public Optional<Answer> refusal(String virtualServer) {
-        return outgoing.refusal(virtualServer);
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(Vacation.KIND, KIND);
     }
 
     @Override
-    public Action.Delivered enqueue(MailStore store, Action.Enqueue message, Duration deadline) {
-        return outgoing.enqueue(store, message, deadline);
+    public List<DeliveryStep> deliverySteps() {
+        return List.of(DeliveryStep.at(DeliveryStep.Stage.OUT_OF_OFFICE, this::answerAll));
     }
 
-    @Override
-    public void delivered(MailStore store, Arrived message) {
-        for (String user : message.users()) {
+    private void answerAll(IncomingMail mail) {
+        MailStore store = mail.store();
+        DeliveryHead message = mail.head();
+        for (String user : mail.filed().answering()) {
             try {
                 Vacation vacation = Vacation.of(store, user);
                 if (vacation.covers(clock.instant())
                         && mayAnswer(message.sender(), message.attributes())
                         && !new UserSenders(store, user).blocks(message.sender(), message.attributes())) {
-                    answer(
-                            store,
-                            user,
-                            vacation,
-                            message.sender(),
-                            message.header().read());
+                    answer(store, user, vacation, message.sender(), mail.header());
                 }
             } catch (StoreException e) {
                 if (e.kind() == StoreException.Kind.NOT_OPEN || e.kind() == StoreException.Kind.UNKNOWN) {
@@ -191,7 +197,7 @@ public final class VacationReplies implements Outgoing {
                 .isPresent();
     }
 
-    /// Empty if no reply is due.
+    /// Records that a sender is told. Returns empty if no reply is due.
     private Optional<Told> claim(MailStore store, String user, Vacation vacation, String sender) {
         Records<Told> records = KIND.in(store, user);
         String key = DeliveryIds.of(SenderTags.strip(sender).toLowerCase(Locale.ROOT));

@@ -1,4 +1,4 @@
-package org.posthouse.delivery;
+package org.posthouse.delivery.scanning;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -39,14 +39,14 @@ public final class MessageEditor {
     /// @param text an octet string
     private record Edit(long from, long to, String text) {}
 
-    MessageEditor(Body message) throws IOException {
+    public MessageEditor(Body message) throws IOException {
         MimeScanner structure = new MimeScanner();
         message.copyTo(structure::feed);
         this.message = message;
         this.parts = structure.finish().all();
     }
 
-    Headers header() {
+    public Headers header() {
         return parts.getFirst().headers();
     }
 
@@ -68,7 +68,7 @@ public final class MessageEditor {
     }
 
     /// Where two engines change the same field, the first counts.
-    static Body edited(Body message, List<HeaderChange> edits) {
+    public static Body edited(Body message, List<HeaderChange> edits) {
         Set<Integer> replaced = new HashSet<>();
         return edits.isEmpty()
                 ? message
@@ -91,7 +91,7 @@ public final class MessageEditor {
     }
 
     /// As its recipients get it.
-    Body treated(Treatment treatment, String tag, String id) {
+    public Body treated(Treatment treatment, String tag, String id) {
         if (treatment.outcome().isEmpty()) {
             return message;
         }

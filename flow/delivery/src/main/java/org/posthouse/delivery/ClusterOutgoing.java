@@ -1,0 +1,60 @@
+package org.posthouse.delivery;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.change.AddressingCommand;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.MailStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A node's [Outgoing]. It counts mail for the [HourlyLimit], and queues relayed mail by [DirectRelay].
+///
+/// @param hasTransport whether something on this node delivers from a virtual server's queue
+public record ClusterOutgoing(Predicate<String> hasTransport, IntSupplier featureLevel, HourlyLimit limit)
+        implements Outgoing {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterOutgoing.class);
+    private static final Duration REPORT_WITHIN = Duration.ofSeconds(5);
+
+    public ClusterOutgoing(LocalNode node, Predicate<String> hasTransport) {
+        this(
+                hasTransport,
+                () -> node.image().featureLevel(),
+                new HourlyLimit(() -> node.image().directory(), account -> node.background()
+                        .start("report-hourly-limit", () -> report(node, account))));
+    }
+
+    private static void report(LocalNode node, String account) {
+        try {
+            var _ = node.submit(new AddressingCommand.ReportHourlyLimit(account), REPORT_WITHIN);
+        } catch (IOException e) {
+            LOG.info("Failed to record that mail of {} is held: {}", account, e.getMessage());
+        }
+    }
+
+    @Override
+    public Optional<Answer> refusal(String virtualServer) {
+        if (featureLevel.getAsInt() < ClusterImage.MAIL_RULES_LEVEL) {
+            // A node of an earlier release that became owner would return the message to its sender.
+            return Optional.of(new Answer(
+                    451, "4.3.2", "not every node can send to other domains until all are upgraded, try again later"));
+        }
+        return hasTransport.test(virtualServer)
+                ? Optional.empty()
+                : Optional.of(new Answer(550, "5.7.1", "no mail leaves " + virtualServer + ", it has no transport"));
+    }
+
+    @Override
+    public Action.Delivered enqueue(MailStore store, Action.Enqueue message, Duration deadline) {
+        Optional<HourlyLimit.Count> count = limit.count(message);
+        Action.Enqueue counted = count.map(each -> each.addTo(message)).orElse(message);
+        Action.Delivered delivered = DirectRelay.enqueue(store, counted, featureLevel.getAsInt(), deadline);
+        count.ifPresent(each -> limit.check(store, message, each));
+        return delivered;
+    }
+}

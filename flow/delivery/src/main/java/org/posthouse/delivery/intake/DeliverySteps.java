@@ -1,0 +1,38 @@
+package org.posthouse.delivery.intake;
+
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.posthouse.delivery.DeliveryFeature;
+import org.posthouse.delivery.DeliveryStep;
+import org.posthouse.delivery.Outgoing;
+
+/// A node's [DeliveryStep]s: those of its features, and plain filing.
+public final class DeliverySteps {
+    /// Files mail, and lets none leave the cluster.
+    public static final DeliverySteps LOCAL_ONLY = new DeliverySteps(Outgoing.NONE, List::of);
+
+    private final Outgoing outgoing;
+    private final Supplier<List<DeliveryFeature>> features;
+    private volatile List<DeliveryStep> all;
+
+    /// @param features asked at the first delivery, since some features need these steps to be constructed
+    public DeliverySteps(Outgoing outgoing, Supplier<List<DeliveryFeature>> features) {
+        this.outgoing = outgoing;
+        this.features = features;
+    }
+
+    public Outgoing outgoing() {
+        return outgoing;
+    }
+
+    List<DeliveryStep> all() {
+        if (all == null) {
+            all = Stream.concat(
+                            features.get().stream().flatMap(feature -> feature.deliverySteps().stream()),
+                            Stream.of(DeliveryStep.at(DeliveryStep.Stage.MAILBOX, new PlainFiling(outgoing))))
+                    .toList();
+        }
+        return all;
+    }
+}
