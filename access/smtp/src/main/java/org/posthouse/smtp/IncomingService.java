@@ -29,8 +29,6 @@ public final class IncomingService implements LinkService {
     private static final String GREYLIST = "greylist";
     /// A notice to an owner with `virtual-server`, `domain` and `row`.
     private static final String TALLY = "dmarc-tally";
-    /// Under which name the transport counts these rows.
-    public static final String REPORT_KIND = "dmarc";
 
     private static final Duration GREYLIST_PATIENCE = Duration.ofSeconds(1);
     private static final byte[] NOTHING = new byte[0];

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.Envelope;
+import org.posthouse.delivery.OriginalToField;
 import org.posthouse.directory.Redirect;
 import org.posthouse.mail.Address;
 import org.posthouse.mail.Headers;
@@ -19,7 +20,7 @@ import org.posthouse.mail.Octets;
 ///
 /// All recipients share one stored body, so the field is added here only if there is a single address. Otherwise each
 /// alias that To and Cc do not name gets a copy of its own through the queue.
-public final class OriginalRecipients extends SinkFilter {
+final class OriginalRecipients extends SinkFilter {
     private static final int HEADER_BYTES_MAX = 64 << 10;
 
     /// Limits how often a sender can have one message stored.
@@ -49,11 +50,6 @@ public final class OriginalRecipients extends SinkFilter {
         return new OriginalRecipients(sink, aliases, single);
     }
 
-    /// The field, with its line end.
-    public static String field(String address) {
-        return "X-Original-To: " + address + "\r\n";
-    }
-
     /// Also true of a catch-all and of `user+detail`.
     private static boolean isAlias(Envelope.Recipient recipient) {
         List<String> forwards = recipient.outside().stream()
@@ -66,7 +62,7 @@ public final class OriginalRecipients extends SinkFilter {
 
     @Override
     public void trace(String fields) {
-        next.trace(single ? fields + field(aliases.getFirst()) : fields);
+        next.trace(single ? fields + OriginalToField.of(aliases.getFirst()) : fields);
     }
 
     @Override

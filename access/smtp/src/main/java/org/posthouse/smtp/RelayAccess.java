@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.dns.OwnNetwork;
 import org.posthouse.wire.Balancers;
 import org.slf4j.Logger;
@@ -23,9 +24,6 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param routeTables the folder of the kernel's `route` and `ipv6_route`
 public record RelayAccess(Balancers balancers, Path routeTables) {
-    /// A client that greets with this name is treated as a stranger, so that `validate` can test from any network.
-    public static final String PROBE_HELO = "posthouse.invalid";
-
     private static final Logger LOG = LoggerFactory.getLogger(RelayAccess.class);
 
     public static RelayAccess behind(Balancers balancers) {
@@ -38,7 +36,7 @@ public record RelayAccess(Balancers balancers, Path routeTables) {
                 .toList();
         if (matching.isEmpty()
                 || matching.stream().anyMatch(entry -> entry.startsWith("!"))
-                || helo.equals(PROBE_HELO)
+                || helo.equals(ServicePorts.PROBE_HELO)
                 || OwnNetwork.isIn(policy.get(MailSettings.TRUSTED_GATEWAYS), client)) {
             return false;
         }

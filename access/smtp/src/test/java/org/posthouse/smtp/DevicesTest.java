@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.delivery.Answer;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.link.Link;
@@ -91,7 +92,7 @@ class DevicesTest implements IncomingChecks.Cluster {
         RelayAccess access = new RelayAccess(Balancers.of(List.of("10.0.0.3")), folder);
         assertThat(access.allows(policy(), InetAddress.ofLiteral(client), "printer"))
                 .isEqualTo(allowed);
-        assertThat(access.allows(policy(), InetAddress.ofLiteral(client), RelayAccess.PROBE_HELO))
+        assertThat(access.allows(policy(), InetAddress.ofLiteral(client), ServicePorts.PROBE_HELO))
                 .isFalse();
     }
 

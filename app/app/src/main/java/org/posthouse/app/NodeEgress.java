@@ -43,7 +43,7 @@ record NodeEgress(CompletableFuture<NodeAgent> agent) {
                         return dialer.open(to, within, queue);
                     }
                 },
-                new HostPermits(node::keeper),
+                new HostPermits(node::keeper, System::nanoTime),
                 () -> node.image().settings().get(MailSettings.OUTGOING_CONNECTIONS_MAX),
                 () -> node.image().settings().get(MailSettings.OUTGOING_MESSAGES_MAX));
     }

@@ -15,7 +15,7 @@ import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.store.RestoreGate;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingPolicy;
-import org.posthouse.smtp.IncomingService;
+import org.posthouse.transport.reports.DmarcReport;
 
 /// The cluster as the checks of incoming mail see it on a node.
 final class NodeIncoming implements IncomingChecks.Cluster {
@@ -65,6 +65,6 @@ final class NodeIncoming implements IncomingChecks.Cluster {
     public void count(String virtualServer, String domain, String row) {
         transports.join().transport(virtualServer).ifPresent(transport -> transport
                 .reports()
-                .count(IncomingService.REPORT_KIND, domain, row, 1));
+                .count(DmarcReport.NAME, domain, row, 1));
     }
 }

@@ -296,8 +296,8 @@ public final class NodeProcess {
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
         certificates.register(services, identity);
         var alerting = AlertChannels.orDirect(egress.dialer());
-        var direct =
-                new DirectMail(() -> image().directory(), directory.redirects(), ways(), way, alerting, signing::of);
+        var direct = new DirectMail(
+                () -> image().directory(), directory.redirects(), ways(), way, alerting, signing::of, node.clock());
         monitor(services, checks, feeds, new AlertChannels(started, secrets, direct));
         serveHttp(services, identity, web, new NodeAccess(node, started, audit, directory, secrets, access));
         features.start();

@@ -1,8 +1,11 @@
 package org.posthouse.jobs;
 
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// The JVM's own threads and monotonic clock.
 final class SystemBackground implements Background {
@@ -24,10 +27,20 @@ final class SystemBackground implements Background {
 
     @Override
     public void await(CompletableFuture<?> event, Duration most) {
-        if (!event.isDone()) {
-            var _ = event.handle((_, _) -> true)
-                    .completeOnTimeout(false, most.toNanos(), TimeUnit.NANOSECONDS)
-                    .join();
+        // A timed get leaves nothing behind in the future, so a loop may wait for the same one again and again.
+        long end = nanos() + most.toNanos();
+        boolean interrupted = false;
+        for (long left = most.toNanos(); left > 0 && !event.isDone(); left = end - nanos()) {
+            try {
+                var _ = event.get(left, TimeUnit.NANOSECONDS);
+            } catch (InterruptedException _) {
+                interrupted = true;
+            } catch (ExecutionException | CancellationException | TimeoutException _) {
+                break;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -16,6 +16,9 @@ public final class ServicePorts {
     public static final List<String> PORTS = List.of(PORT, TLS_PORT, SUBMISSION_PORT);
     public static final int PORT_MAX = 65_535;
 
+    /// An SMTP client that greets with this name counts as a stranger, so that `validate` can test from any network.
+    public static final String PROBE_HELO = "posthouse.invalid";
+
     private ServicePorts() {}
 
     /// Declares a port property, which is empty unless it is set.

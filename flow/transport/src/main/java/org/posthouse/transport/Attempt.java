@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.posthouse.cluster.directory.Addresses;
@@ -59,6 +58,7 @@ final class Attempt {
     private final DeliveryNotices notices;
     private final Function<String, List<DkimKey>> keys;
     private final DigestReplies replies;
+    private final TransportRuntime runtime;
     private final Queued message;
     private final List<StatusNotification.Recipient> failures = new ArrayList<>();
     private final Map<Action.Onward, Told> left = new LinkedHashMap<>();
@@ -79,7 +79,8 @@ final class Attempt {
             Outside outside,
             DeliveryNotices notices,
             Function<String, List<DkimKey>> keys,
-            DigestReplies replies) {}
+            DigestReplies replies,
+            TransportRuntime runtime) {}
 
     /// @param left who has not got the message and may yet, and why
     /// @param reached whether the destination could be talked to
@@ -98,6 +99,7 @@ final class Attempt {
         this.notices = tools.notices;
         this.keys = tools.keys;
         this.replies = tools.replies;
+        this.runtime = tools.runtime;
         this.message = message;
     }
 
@@ -290,7 +292,7 @@ final class Attempt {
     private String signature(OutgoingText.Content content) throws IOException {
         DkimSigner signer = forwarded.isEmpty() ? DkimSigner.ofOwnMail(keys) : new DkimSigner(keys);
         content.writeTo(signer);
-        long seconds = TrustedClock.system().instant().getEpochSecond();
+        long seconds = TrustedClock.steady(runtime.clock()).instant().getEpochSecond();
         String own = message.attributes().has(Attributes.RESENT) ? "" : signer.signature(seconds);
         if (forwarded.isEmpty()) {
             return own;
@@ -403,7 +405,7 @@ final class Attempt {
                     done = new Action.Passed(message.number(), users, Optional.empty()); // the notice may be the cause
                 }
             }
-            LockSupport.parkNanos(INSIST_EVERY.toNanos());
+            runtime.background().sleep(INSIST_EVERY);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// The conversations in which a server has a whole message and its answer is not committed yet. The queue's next owner
 /// would send those messages again, so a planned move waits for them, and no others get so far meanwhile.
@@ -13,11 +14,17 @@ final class AwaitedAnswers {
     private static final Duration MOVE_MAX = Duration.ofSeconds(5);
 
     private final Set<Connections.Lent> awaited = new HashSet<>();
-    private long movingUntil = System.nanoTime();
+    private final LongSupplier nanos;
+    private long movingUntil;
+
+    AwaitedAnswers(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.movingUntil = nanos.getAsLong();
+    }
 
     /// @throws Dialer.NoWayException if the queue is about to move
     synchronized void requireStaying() throws Dialer.NoWayException {
-        if (System.nanoTime() - movingUntil < 0) {
+        if (nanos.getAsLong() - movingUntil < 0) {
             throw new Dialer.NoWayException("its queue moves to another node");
         }
     }
@@ -39,11 +46,11 @@ final class AwaitedAnswers {
 
     /// Waits until there are none, but not for a slow server.
     synchronized void beforeMove() {
-        long until = System.nanoTime() + WAIT_MAX.toNanos();
-        movingUntil = System.nanoTime() + MOVE_MAX.toNanos();
+        long until = nanos.getAsLong() + WAIT_MAX.toNanos();
+        movingUntil = nanos.getAsLong() + MOVE_MAX.toNanos();
         try {
-            while (!awaited.isEmpty() && until - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
+            while (!awaited.isEmpty() && until - nanos.getAsLong() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, until - nanos.getAsLong());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // whoever moves it is in a hurry

@@ -1,9 +1,9 @@
 package org.posthouse.transport;
 
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,19 +12,15 @@ import org.slf4j.LoggerFactory;
 final class Chore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Chore.class);
 
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /// @param owner whether this node is that at present
-    Chore(String name, Duration every, BooleanSupplier owner, Runnable task) {
-        Thread.ofVirtual().name(name).start(() -> {
-            try {
-                while (!closed.await(every.toMillis(), TimeUnit.MILLISECONDS)) {
-                    if (owner.getAsBoolean()) {
-                        run(name, task);
-                    }
+    /// @param owner whether this node owns the queue at present
+    Chore(Background background, String name, Duration every, BooleanSupplier owner, Runnable task) {
+        background.start(name, () -> {
+            for (background.await(closed, every); !closed.isDone(); background.await(closed, every)) {
+                if (owner.getAsBoolean()) {
+                    run(name, task);
                 }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
             }
         });
     }
@@ -41,6 +37,6 @@ final class Chore implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        closed.complete(null);
     }
 }

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,9 +28,10 @@ final class Connections implements AutoCloseable {
     private final Egress egress;
     private final SmtpConversation.Times times;
     private final Duration pause;
-    private final Deadlines deadlines = new Deadlines();
-    private final AwaitedAnswers answers = new AwaitedAnswers();
-    private final long origin = System.nanoTime();
+    private final Deadlines deadlines;
+    private final AwaitedAnswers answers;
+    private final TransportRuntime runtime;
+    private final long origin;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<InetSocketAddress, Host> hosts = new HashMap<>(); // under the lock, with all that is in it
     private volatile long retried = -1; // when an operator last had mail tried again
@@ -95,16 +95,15 @@ final class Connections implements AutoCloseable {
 
     /// @param queue whose they are
     /// @param pause for which a host is left alone that turns a connection away, or lets it time out
-    Connections(String queue, Egress egress, SmtpConversation.Times times, Duration pause) {
+    Connections(String queue, Egress egress, SmtpConversation.Times times, Duration pause, TransportRuntime runtime) {
+        this.runtime = runtime;
+        this.origin = runtime.nanos();
+        this.deadlines = new Deadlines(runtime::nanos);
+        this.answers = new AwaitedAnswers(runtime::nanos);
         this.queue = queue;
         this.egress = egress;
         this.times = times;
         this.pause = pause;
-    }
-
-    /// From this machine, for a queue that is alone and makes no pauses.
-    Connections(SmtpConversation.Times times) {
-        this("", Egress.alone(), times, Duration.ZERO);
     }
 
     /// How many one host may have.
@@ -204,8 +203,8 @@ final class Connections implements AutoCloseable {
     void turnedAway(Lent lent, Answer answer) {
         if (lent.messages == 0) {
             long millis = pause.toMillis();
-            lent.pause = Optional.of(new HostLimits.Pause(
-                    answer, millis + ThreadLocalRandom.current().nextLong(millis / 5 + 1)));
+            lent.pause = Optional.of(
+                    new HostLimits.Pause(answer, millis + runtime.random().nextLong(millis / 5 + 1)));
         }
     }
 
@@ -318,7 +317,7 @@ final class Connections implements AutoCloseable {
             for (Host host : hosts.values()) {
                 while (!host.idle.isEmpty() && (closed || now - host.idle.getFirst().idleSince >= IDLE_MAX.toNanos())) {
                     Lent over = host.idle.removeFirst();
-                    Thread.ofVirtual().start(() -> end(over, true));
+                    runtime.background().start("end-connection", () -> end(over, true));
                 }
             }
             hosts.values().removeIf(host -> host.users == 0 && host.idle.isEmpty() && now >= host.silentUntil);
@@ -329,7 +328,7 @@ final class Connections implements AutoCloseable {
     }
 
     private long now() {
-        return System.nanoTime() - origin;
+        return runtime.nanos() - origin;
     }
 
     /// Keeps no conversation any more; those in use may end.

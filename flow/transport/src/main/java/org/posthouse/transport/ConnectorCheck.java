@@ -30,6 +30,7 @@ public final class ConnectorCheck {
     private final SmtpConversation server;
     private final ConnectorLimits limits;
     private final Request request;
+    private final TrustedClock clock;
     private final List<Check> checks;
 
     /// Addresses are plain ([ConnectorLimits#isPlainAddress]).
@@ -49,7 +50,9 @@ public final class ConnectorCheck {
     /// @param last the answer to the last one
     private record Dialogue(int accepted, Answer last) {}
 
-    private ConnectorCheck(SmtpConversation server, ConnectorLimits limits, Request request, List<Check> checks) {
+    private ConnectorCheck(
+            SmtpConversation server, ConnectorLimits limits, Request request, TrustedClock clock, List<Check> checks) {
+        this.clock = clock;
         this.server = server;
         this.limits = limits;
         this.request = request;
@@ -60,7 +63,12 @@ public final class ConnectorCheck {
     ///
     /// @param keys for DKIM, by domain
     public static List<Check> run(
-            Dialer dialer, WayOut way, String helo, Function<String, List<DkimKey>> keys, Request request) {
+            Dialer dialer,
+            WayOut way,
+            String helo,
+            Function<String, List<DkimKey>> keys,
+            TrustedClock clock,
+            Request request) {
         List<Check> checks = new ArrayList<>();
         Iterator<Hop> hops = Probe.hops(way, helo, request.domain);
         String failure = "no usable server";
@@ -69,7 +77,7 @@ public final class ConnectorCheck {
                 if (hops.next() instanceof Hop.Server hop) {
                     try {
                         SmtpConversation server = Probe.open(dialer, hop.place(), helo, deadline);
-                        new ConnectorCheck(server, hop.place().manner().limits(), request, checks).check(keys);
+                        new ConnectorCheck(server, hop.place().manner().limits(), request, clock, checks).check(keys);
                         server.quit();
                         return checks;
                     } catch (IOException e) {
@@ -161,13 +169,13 @@ public final class ConnectorCheck {
                 "<" + (sender.isEmpty() ? "postmaster@" + domain : sender) + ">",
                 request.recipient,
                 "Posthouse test " + kind,
-                OffsetDateTime.ofInstant(TrustedClock.system().latest(), ZoneId.systemDefault()),
+                OffsetDateTime.ofInstant(clock.latest(), ZoneId.systemDefault()),
                 id + "@" + domain);
         String text = mail.header() + "\r\nAn administrator sent this with 'posthouse connector test'.";
         return new OutgoingMessage(
                 id,
                 sender,
-                OutgoingText.own(Octets.bytes(text), keys),
+                OutgoingText.own(Octets.bytes(text), keys, clock),
                 Attributes.NONE,
                 Map.of(request.recipient, Attributes.NONE));
     }

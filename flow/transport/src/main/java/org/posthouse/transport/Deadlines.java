@@ -5,6 +5,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,10 +15,20 @@ final class Deadlines {
     private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);
 
     private final Map<Socket, Long> until = new ConcurrentHashMap<>();
+    private final LongSupplier nanos;
+
+    Deadlines(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /// Returns deadlines for a conversation that is limited as a whole instead.
+    static Deadlines unenforced() {
+        return new Deadlines(() -> 0);
+    }
 
     /// A step begins that may take so long.
     void begin(Socket socket, Duration most) {
-        until.put(socket, System.nanoTime() + most.toNanos());
+        until.put(socket, nanos.getAsLong() + most.toNanos());
     }
 
     /// It is over.
@@ -29,7 +40,7 @@ final class Deadlines {
 
     /// To be called several times a second.
     void enforce() {
-        long now = System.nanoTime();
+        long now = nanos.getAsLong();
         until.forEach((socket, end) -> {
             if (now - end > 0 && until.remove(socket, end)) {
                 try {

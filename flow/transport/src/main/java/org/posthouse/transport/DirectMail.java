@@ -41,7 +41,8 @@ public record DirectMail(
         Ways ways,
         Supplier<WayOut> way,
         Dialer dialer,
-        Function<String, List<DkimKey>> keys) {
+        Function<String, List<DkimKey>> keys,
+        TrustedClock clock) {
     private static final int SERVERS_MAX = 3;
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
@@ -75,7 +76,7 @@ public record DirectMail(
         String id = UUID.nameUUIDFromBytes(text).toString().replace("-", "");
         User user = directory.get().users().get(recipient);
         if (user == null) {
-            OutgoingText signed = OutgoingText.own(text, keys);
+            OutgoingText signed = OutgoingText.own(text, keys, clock);
             var _ = signed.form(Downgrade.Target.UTF8); // A domain's first keys are not made while a server waits.
             toServer(
                     helo,
@@ -87,7 +88,7 @@ public record DirectMail(
                     user.virtualServer(),
                     "",
                     List.of(recipient),
-                    new Action.Stamp(TrustedClock.system().latest().getEpochSecond(), 0),
+                    new Action.Stamp(clock.latest().getEpochSecond(), 0),
                     text.length,
                     Attributes.NONE.with(Attributes.SCANNED, Attributes.EXEMPT),
                     out -> out.write(text)));

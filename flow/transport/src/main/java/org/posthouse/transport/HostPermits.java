@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.posthouse.delivery.Answer;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
@@ -42,13 +43,16 @@ public final class HostPermits implements LinkService {
 
     private final Function<String, Optional<Link>> keeper;
     private final HostLimits limits = new HostLimits();
-    private final long origin = System.nanoTime();
+    private final LongSupplier nanos;
+    private final long origin;
 
     /// @param release to be called once if it was granted, with the pause if the host turned the connection away
     record Permit(HostLimits.Verdict verdict, Consumer<Optional<HostLimits.Pause>> release) {}
 
     /// @param keeper the link to the node that keeps count for a host; empty for this one
-    public HostPermits(Function<String, Optional<Link>> keeper) {
+    public HostPermits(Function<String, Optional<Link>> keeper, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.origin = nanos.getAsLong();
         this.keeper = keeper;
     }
 
@@ -153,6 +157,6 @@ public final class HostPermits implements LinkService {
     }
 
     private long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - origin);
+        return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - origin);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.Answer;
+import org.posthouse.delivery.OriginalToField;
 import org.posthouse.delivery.SentCopies;
 import org.posthouse.delivery.intake.HandOver;
 import org.posthouse.delivery.intake.RoomCheck;
@@ -20,7 +21,6 @@ import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.smtp.OriginalRecipients;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +54,7 @@ final class Onward {
                 .orElseThrow();
         // An owner of an earlier release would repeat the delivery with other bytes.
         boolean blind = first.attributes().has(Attributes.BLIND) && redirects.hasNeighboursLevel();
-        byte[] field = (blind ? OriginalRecipients.field(first.address()) : "").getBytes(StandardCharsets.UTF_8);
+        byte[] field = (blind ? OriginalToField.of(first.address()) : "").getBytes(StandardCharsets.UTF_8);
         HandOver.Message sent = new HandOver.Message(
                 message.deliveryId(),
                 virtualServer,

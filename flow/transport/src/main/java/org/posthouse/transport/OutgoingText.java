@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,6 @@ import org.posthouse.mail.LineSurvey;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailauth.DkimSigner;
-import org.posthouse.wire.TrustedClock;
 
 /// A message as it leaves the cluster. First come line ends, folding and encoding, as the server at hand needs them;
 /// then it is signed; then exactly those bytes are sent. What somebody else has signed gets its line ends alone.
@@ -68,11 +68,11 @@ final class OutgoingText {
     }
 
     /// A message that this cluster wrote, signed for the domain in its From field.
-    static OutgoingText own(byte[] text, Function<String, List<DkimKey>> keys) throws IOException {
+    static OutgoingText own(byte[] text, Function<String, List<DkimKey>> keys, InstantSource clock) throws IOException {
         return new OutgoingText(() -> new ByteArrayInputStream(text), content -> {
             DkimSigner signer = new DkimSigner(keys);
             content.writeTo(signer);
-            return signer.signature(TrustedClock.system().instant().getEpochSecond());
+            return signer.signature(clock.instant().getEpochSecond());
         });
     }
 

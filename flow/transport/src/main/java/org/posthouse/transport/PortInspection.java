@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.ServicePorts;
 import org.posthouse.dns.MailDns;
-import org.posthouse.smtp.RelayAccess;
 import org.posthouse.transport.tls.Authorities;
 import org.posthouse.transport.tls.Https;
 import org.posthouse.transport.tls.Proof;
@@ -20,7 +20,7 @@ import org.posthouse.wire.SocketDeadline;
 /// Looks at the cluster's own ports and policies as another mail server would. No message is ever sent.
 public final class PortInspection {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final String HELO = RelayAccess.PROBE_HELO;
+    private static final String HELO = ServicePorts.PROBE_HELO;
 
     private PortInspection() {}
 
@@ -41,7 +41,7 @@ public final class PortInspection {
     private static <T> T talk(Port port, Talk<T> talk) throws IOException {
         try (SocketDeadline deadline = new SocketDeadline(PATIENCE)) {
             SmtpConversation server = new SmtpConversation(
-                    deadline.connect(port.address(), PATIENCE), SmtpConversation.Times.DEFAULT, new Deadlines());
+                    deadline.connect(port.address(), PATIENCE), SmtpConversation.Times.DEFAULT, Deadlines.unenforced());
             String host = port.address().getHostString();
             List<X509Certificate> chain = port.implicitTls() ? server.encrypt(host) : List.of();
             server.greeting();

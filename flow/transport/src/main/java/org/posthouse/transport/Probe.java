@@ -99,7 +99,7 @@ public final class Probe {
                 name,
                 place,
                 SmtpConversation.Times.DEFAULT,
-                new Deadlines());
+                Deadlines.unenforced());
     }
 
     private static Step at(Dialer dialer, Connections.Place place, String name) {

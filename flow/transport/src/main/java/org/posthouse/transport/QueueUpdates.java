@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.MailStore;
@@ -21,6 +22,7 @@ final class QueueUpdates {
 
     private final MailStore store;
     private final BooleanSupplier mayBatch;
+    private final Background background;
     private final Deque<Batch> batches = new ArrayDeque<>(); // guarded by this
     private boolean committing; // guarded by this
 
@@ -31,7 +33,8 @@ final class QueueUpdates {
     }
 
     /// @param mayBatch whether every node can apply [Action.UpdateQueue]
-    QueueUpdates(MailStore store, BooleanSupplier mayBatch) {
+    QueueUpdates(MailStore store, BooleanSupplier mayBatch, Background background) {
+        this.background = background;
         this.store = store;
         this.mayBatch = mayBatch;
     }
@@ -60,7 +63,7 @@ final class QueueUpdates {
         batch.recipients += update.users().size();
         if (!committing) {
             committing = true;
-            Thread.ofVirtual().name("queue-updates").start(this::commitAll);
+            background.start("queue-updates", this::commitAll);
         }
         return batch.done;
     }

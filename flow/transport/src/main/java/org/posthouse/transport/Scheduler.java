@@ -1,21 +1,19 @@
 package org.posthouse.transport;
 
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.posthouse.delivery.journal.JournalRules;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
@@ -47,8 +45,9 @@ final class Scheduler implements AutoCloseable {
     private final Connections connections;
     private final Transport.Settings settings;
     private final QueueAges ages;
-    private final long origin = System.nanoTime();
-    private final List<Semaphore> wakeups = new ArrayList<>(); // one for each loop
+    private final Background background;
+    private final long origin;
+    private final AtomicReference<CompletableFuture<Void>> wakeup = new AtomicReference<>(new CompletableFuture<>());
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final DeliverySchedule schedule; // under the lock
@@ -71,15 +70,18 @@ final class Scheduler implements AutoCloseable {
             Deliveries deliveries,
             Connections connections,
             Transport.Settings settings,
-            InstantSource clock) {
+            TransportRuntime runtime) {
+        this.background = runtime.background();
+        this.origin = background.nanos();
         this.virtualServer = virtualServer;
         this.store = store;
         this.deliveries = deliveries;
         this.connections = connections;
         this.settings = settings;
-        this.ages = new QueueAges(clock, System::nanoTime);
+        this.ages = new QueueAges(runtime.clock(), background::nanos);
 
-        this.schedule = new DeliverySchedule(settings.within(), settings.beyond(), connections::eachMax, new Random());
+        this.schedule =
+                new DeliverySchedule(settings.within(), settings.beyond(), connections::eachMax, runtime.random());
         repeat("transport", () -> asOwner(this::readNew));
         repeat("sweep", () -> asOwner(this::sweep));
         repeat("connections", this::tidy);
@@ -88,7 +90,7 @@ final class Scheduler implements AutoCloseable {
     /// Begins to deliver.
     void begin() {
         reading = new Reading();
-        wakeups.forEach(Semaphore::release);
+        wake();
     }
 
     /// Begins nothing new; what is under way may end.
@@ -123,17 +125,16 @@ final class Scheduler implements AutoCloseable {
 
     /// @param step returns how long to pause after it
     private void repeat(String name, Supplier<Duration> step) {
-        Semaphore wakeup = new Semaphore(0);
-        wakeups.add(wakeup);
-        Thread.ofVirtual().name(name + "-" + virtualServer).start(() -> {
-            try {
-                while (!closed) {
-                    boolean _ = wakeup.tryAcquire(step.get().toNanos(), TimeUnit.NANOSECONDS);
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt(); // nobody interrupts this thread but the end of the process
+        background.start(name + "-" + virtualServer, () -> {
+            for (CompletableFuture<Void> woken = wakeup.get(); !closed; woken = wakeup.get()) {
+                background.await(woken, step.get());
             }
         });
+    }
+
+    /// Ends the pause of every loop.
+    private void wake() {
+        wakeup.getAndSet(new CompletableFuture<>()).complete(null);
     }
 
     private Duration tidy() {
@@ -190,7 +191,7 @@ final class Scheduler implements AutoCloseable {
     private void startWorkers() {
         for (Optional<DeliverySchedule.Key> due = next(); due.isPresent(); due = next()) {
             DeliverySchedule.Key key = due.get();
-            Thread.ofVirtual().name("onward-" + key.number()).start(() -> {
+            background.start("onward-" + key.number(), () -> {
                 if (attempt(key)) {
                     startWorkers();
                 }
@@ -304,7 +305,7 @@ final class Scheduler implements AutoCloseable {
     }
 
     private long now() {
-        return System.nanoTime() - origin;
+        return background.nanos() - origin;
     }
 
     private <T> T locked(Supplier<T> step) {
@@ -331,7 +332,7 @@ final class Scheduler implements AutoCloseable {
     public void close() {
         end();
         closed = true;
-        wakeups.forEach(Semaphore::release);
+        wake();
         connections.close();
         lock.lock();
         try {

@@ -104,6 +104,6 @@ public record SubmissionClient(List<InetSocketAddress> hosts, WayOut.Security se
                 "sendmail.localhost",
                 new Connections.Place(address, host, new Outside.Manner(tls, true, login, ConnectorLimits.STANDARD)),
                 SmtpConversation.Times.DEFAULT,
-                new Deadlines());
+                Deadlines.unenforced());
     }
 }

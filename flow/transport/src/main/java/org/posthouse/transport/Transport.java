@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -13,6 +12,7 @@ import org.posthouse.delivery.AddressBook;
 import org.posthouse.directory.Redirects;
 import org.posthouse.dns.DnsClient;
 import org.posthouse.dns.MailDns;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.transport.reports.DailyReports;
@@ -89,13 +89,16 @@ public final class Transport implements AutoCloseable {
             Function<String, List<DkimKey>> keys,
             DigestReplies replies,
             Settings settings,
-            InstantSource clock) {
+            TransportRuntime runtime) {
+        InstantSource clock = runtime.clock();
+        Background background = runtime.background();
         this.store = store;
         this.connections = new Connections(
                 virtualServer,
                 egress,
                 settings.times(),
-                settings.beyond().first().dividedBy(10));
+                settings.beyond().first().dividedBy(10),
+                runtime);
         MailDns dns =
                 new DnsClient(() -> way.get().nameServers(), settings.times().query());
         Postmaster postmaster = new Postmaster(virtualServer, settings.reporter(), store, addresses, clock);
@@ -107,16 +110,17 @@ public final class Transport implements AutoCloseable {
         reports.add(new DmarcReport(dns));
         TlsSession.Counter sessions = (domain, session) -> reports.count(TlsReport.NAME, domain, session.row(), 1);
         StsPolicies policies = new StsPolicies(https, store, sessions, TrustedClock.steady(clock));
-        Router router = new Router(settings.reporter(), dns, Authorities.SYSTEM, policies::of, sessions, new Random());
+        Router router =
+                new Router(settings.reporter(), dns, Authorities.SYSTEM, policies::of, sessions, runtime.random());
         this.outside = new Outside(way, router, connections, new LoginAlert(postmaster));
         BooleanSupplier owner = () -> running;
         this.chores = List.of(
-                new Chore("tallies-" + virtualServer, SAVE_EVERY, owner, tallies::save),
-                new Chore("reports-" + virtualServer, LOOK_EVERY, owner, () -> reports.send(owner)),
-                new Chore("mta-sts-" + virtualServer, LOOK_EVERY, owner, () -> policies.renew(owner)));
+                new Chore(background, "tallies-" + virtualServer, SAVE_EVERY, owner, tallies::save),
+                new Chore(background, "reports-" + virtualServer, LOOK_EVERY, owner, () -> reports.send(owner)),
+                new Chore(background, "mta-sts-" + virtualServer, LOOK_EVERY, owner, () -> policies.renew(owner)));
         DeliveryNotices notices = new DeliveryNotices(postmaster, redirects);
-        QueueUpdates updates =
-                new QueueUpdates(store, () -> redirects.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL);
+        QueueUpdates updates = new QueueUpdates(
+                store, () -> redirects.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL, background);
         Attempt.Tools tools = new Attempt.Tools(
                 store,
                 updates,
@@ -126,9 +130,10 @@ public final class Transport implements AutoCloseable {
                 outside,
                 notices,
                 keys,
-                replies);
+                replies,
+                runtime);
         this.scheduler =
-                new Scheduler(virtualServer, store, new Deliveries(tools, settings), connections, settings, clock);
+                new Scheduler(virtualServer, store, new Deliveries(tools, settings), connections, settings, runtime);
         this.control = new QueueControl(virtualServer, tools, scheduler);
     }
 

@@ -110,9 +110,10 @@ class EgressTest extends TransportFixture {
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), server.port()),
                 "mx.far.example",
                 new Outside.Manner(Tls.OFFERED, false, Optional.empty(), ConnectorLimits.STANDARD));
-        try (Connections one = new Connections("vs1", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1));
+        try (Connections one =
+                        LoneNode.connections("vs1", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1));
                 Connections other =
-                        new Connections("vs2", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1))) {
+                        LoneNode.connections("vs2", egress, SmtpConversation.Times.DEFAULT, Duration.ofHours(1))) {
             assertThatThrownBy(() -> one.to(place, "us")).hasMessageContaining("not now");
             script = (_, _) -> null;
             assertThatThrownBy(() -> other.to(place, "us")).hasMessageContaining("not now");

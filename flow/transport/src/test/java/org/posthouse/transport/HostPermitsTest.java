@@ -40,7 +40,7 @@ class HostPermitsTest {
     @Test
     void limitsAndPausesHoldAcrossNodesAndEndWithTheirLink() throws IOException {
         Authority authority = Authority.create(folder.resolve("ca"), "test");
-        HostPermits n1 = new HostPermits(_ -> Optional.empty());
+        HostPermits n1 = new HostPermits(_ -> Optional.empty(), System::nanoTime);
         LinkServices services = new LinkServices();
         services.register(HostPermits.KIND, LinkServices::nodes, n1);
         LinkSettings patient = LinkSettings.DEFAULT.withLiveness(Wait.PATIENCE);
@@ -52,7 +52,7 @@ class HostPermitsTest {
                 Links links = new Links(node(authority, "n2"), new LinkServices(), patient)) {
             links.peers(Map.of("node:n1", server.address()));
             Link link = links.await("node:n1", Wait.PATIENCE);
-            HostPermits n2 = new HostPermits(_ -> Optional.of(link));
+            HostPermits n2 = new HostPermits(_ -> Optional.of(link), System::nanoTime);
 
             HostPermits.Permit held = n2.acquire(ONE);
             assertThat(held.verdict()).isEqualTo(GRANTED);

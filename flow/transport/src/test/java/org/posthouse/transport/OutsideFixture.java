@@ -81,7 +81,7 @@ abstract class OutsideFixture {
     }
 
     Outside outside(SmtpConversation.Times times) {
-        Connections connections = new Connections(times);
+        Connections connections = LoneNode.connections("", LoneNode.egress(), times, Duration.ZERO);
         open.add(connections);
         Thread.ofVirtual().start(() -> {
             try {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
@@ -31,7 +32,7 @@ class QueueUpdatesTest extends TransportFixture {
                 return super.execute(command, action, deadline);
             }
         };
-        return new QueueUpdates(watched, () -> mayBatch);
+        return new QueueUpdates(watched, () -> mayBatch, Background.system());
     }
 
     private long queued(String id) {

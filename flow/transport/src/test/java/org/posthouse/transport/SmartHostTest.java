@@ -35,6 +35,7 @@ import org.posthouse.testkit.RsaKey;
 import org.posthouse.testkit.ScriptedServer;
 import org.posthouse.testkit.TokenEndpoint;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.TrustedClock;
 
 /// Smart hosts that have limits or want OAuth.
 @Timeout(120)
@@ -59,7 +60,9 @@ class SmartHostTest extends OutsideFixture {
 
     private String check(ConnectorLimits limits, boolean send) {
         var request = new ConnectorCheck.Request("*", sender, A, send);
-        return ConnectorCheck.run(Dialer.DIRECT, use(limits), "us.example.org", _ -> KEYS, request).stream()
+        return ConnectorCheck.run(
+                        Dialer.DIRECT, use(limits), "us.example.org", _ -> KEYS, TrustedClock.system(), request)
+                .stream()
                 .map(check -> check.result() + " " + check.text())
                 .collect(Collectors.joining("\n"));
     }

@@ -68,7 +68,7 @@ public abstract class TransportFixture {
     public volatile Instant now = Instant.now();
     public volatile WayOut way = WayOut.of(new WayOut.Mode.Kept());
     final Map<String, DkimKey> keys = new ConcurrentHashMap<>();
-    Egress egress = Egress.alone();
+    Egress egress = LoneNode.egress();
     Redirects redirects = Redirects.NONE;
     /// Asked in place of [#places].
     Optional<Directory> directory = Optional.empty();
@@ -173,7 +173,7 @@ public abstract class TransportFixture {
                 domain -> Stream.ofNullable(keys.get(domain)).toList(),
                 (_, _, _) -> {},
                 settings,
-                clock);
+                LoneNode.runtime(clock));
         transport.begin();
     }
 

@@ -8,13 +8,14 @@ import org.posthouse.dns.MailDns;
 import org.posthouse.mailauth.AggregateReport;
 import org.posthouse.mailauth.ReportRequest;
 import org.posthouse.mailauth.ReportWriter;
-import org.posthouse.smtp.IncomingService;
 
 /// Tells a domain that asks for it how mail in its name has fared here (RFC 9990).
 public record DmarcReport(MailDns dns) implements ReportKind {
+    public static final String NAME = "dmarc";
+
     @Override
     public String name() {
-        return IncomingService.REPORT_KIND;
+        return NAME;
     }
 
     @Override

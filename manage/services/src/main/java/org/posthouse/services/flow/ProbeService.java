@@ -32,6 +32,7 @@ import org.posthouse.transport.PortInspection;
 import org.posthouse.transport.Probe;
 import org.posthouse.transport.WayOut;
 import org.posthouse.wire.Tool;
+import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +130,7 @@ public record ProbeService(
             throw new IOException("invalid sender or recipient");
         }
         return through(head.field("name"))
-                .map(out -> ConnectorCheck.run(dialer, out, helo(), keys, request))
+                .map(out -> ConnectorCheck.run(dialer, out, helo(), keys, TrustedClock.system(), request))
                 .orElse(List.of());
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ResourceType;
@@ -12,11 +13,13 @@ import org.posthouse.cluster.Setting;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.directory.Redirects;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.services.flow.SigningKeys;
 import org.posthouse.transport.DigestReplies;
 import org.posthouse.transport.Egress;
 import org.posthouse.transport.Transport;
+import org.posthouse.transport.TransportRuntime;
 import org.posthouse.transport.WayOut;
 import org.posthouse.transport.Ways;
 import org.posthouse.wire.TrustedClock;
@@ -124,7 +127,7 @@ public final class TransportType implements ResourceType<ServiceContext> {
                         keys::of,
                         replies,
                         settings,
-                        TrustedClock.system().stamps()));
+                        new TransportRuntime(TrustedClock.system().stamps(), Background.system(), new Random())));
         opened.put(context.virtualServer(), running);
         return running;
     }
