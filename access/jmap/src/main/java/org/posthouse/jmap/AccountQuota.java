@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// An account's quota (RFC 9425): one, of bytes, if the directory limits its user.
 public final class AccountQuota {
@@ -32,7 +34,7 @@ public final class AccountQuota {
 
         /// Empty also for a client that knows none of its types (section 4.1).
         public Optional<ObjectNode> json(Call call, MailAccount account) {
-            ObjectNode json = Jmap.object()
+            ObjectNode json = JmapJson.object()
                     .put("id", ID)
                     .put("resourceType", "octets")
                     .put("used", usedBytes)
@@ -47,7 +49,7 @@ public final class AccountQuota {
         }
     }
 
-    AccountQuota(ToLongFunction<String> bytesMax) {
+    public AccountQuota(ToLongFunction<String> bytesMax) {
         this.bytesMax = bytesMax;
     }
 

@@ -8,18 +8,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
-import org.posthouse.jmap.contacts.CardMedia;
+import org.posthouse.jmap.index.Email;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.jmap.mime.PartBody;
-import org.posthouse.jmap.sieve.ScriptBlobs;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.mailstore.MailStore;
 
 /// Opens the blobs of an account, one after the other. An id is `U` and a hash for an upload, or `M` and an email's id;
-/// then `_` and a `partId` for a part of that, and so on for parts of attached messages. For `S`, see [ScriptBlobs];
-/// for `K`, [CardMedia].
+/// then `_` and a `partId` for a part of that, and so on for parts of attached messages.
 public final class BlobReader implements AutoCloseable {
     /// How many messages and wrappers a part can lie in.
     public static final int DEPTH_MAX = 5;
+
+    /// Begins the id of a Sieve script.
+    public static final String OF_SCRIPT = "S";
+
+    /// Begins the id of a picture or sound in a contact card.
+    public static final String OF_CARD = "K";
 
     private static final Pattern ID = Pattern.compile("[UMS][0-9a-zA-Z]{1,64}(_\\d{1,5}){0," + DEPTH_MAX + "}");
 
@@ -48,7 +54,7 @@ public final class BlobReader implements AutoCloseable {
 
     /// A blob that the user may read. It stays open until the next call.
     public Optional<MailStore.Body> find(String blobId) throws IOException {
-        boolean ofCard = blobId.startsWith(CardMedia.PREFIX);
+        boolean ofCard = blobId.startsWith(OF_CARD);
         if (!ofCard && !ID.matcher(blobId).matches()) {
             return Optional.empty();
         }
@@ -74,11 +80,8 @@ public final class BlobReader implements AutoCloseable {
             return accounts.remote(id).flatMap(host -> accounts.forwarder().blob(host, id, blobId));
         }
         MailAccount account = local.get();
-        if (blobId.startsWith(CardMedia.PREFIX)) {
-            return accounts.jmap().contacts().flatMap(contacts -> contacts.blob(account, blobId));
-        }
-        return blobId.startsWith(ScriptBlobs.PREFIX)
-                ? ScriptBlobs.open(account, blobId)
+        return blobId.startsWith(OF_CARD) || blobId.startsWith(OF_SCRIPT)
+                ? accounts.jmap().blob(account, blobId)
                 : email(account, blobId).map(email -> account.store().bodies().open(email.bodyId()));
     }
 

@@ -8,6 +8,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.posthouse.jmap.mime.Measure;
+import org.posthouse.jmap.protocol.RequestException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.protocol.SizeLimits;
 import org.posthouse.mail.Hashing;
 import org.posthouse.mail.NewPart;
 import org.posthouse.mailstore.MailStore;
@@ -61,7 +64,7 @@ public final class Blobs {
         }
     }
 
-    Blobs(Uploads uploads) {
+    public Blobs(Uploads uploads) {
         this.uploads = uploads;
     }
 

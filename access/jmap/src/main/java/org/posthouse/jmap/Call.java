@@ -7,7 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.index.EmailSelection;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SizeLimits;
 
 /// What a method knows of the request that calls it.
 public final class Call {
@@ -78,7 +83,21 @@ public final class Call {
                         new MethodException("accountNotSupportedByMethod", "this method needs the user's own account"));
     }
 
-    /// Its id, wherever it is served.
+    /// Returns the account that `accountId` names, which must be the user's own.
+    public MailAccount personal(Arguments arguments) {
+        MailAccount account = account(arguments);
+        if (!account.personal()) {
+            throw new MethodException("accountNotSupportedByMethod", "this method needs the user's own account");
+        }
+        return account;
+    }
+
+    public EmailSelection.Scope scope(MailAccount account) {
+        return new EmailSelection.Scope(
+                account.store(), this::resolve, accounts().cluster().others());
+    }
+
+    /// Returns the id of the account that `accountId` names, wherever it is served.
     public String accountId(Arguments arguments) {
         String id = arguments.required("accountId");
         if (!accounts().exists(id)) {

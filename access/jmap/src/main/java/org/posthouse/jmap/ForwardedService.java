@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -46,7 +48,7 @@ final class ForwardedService {
     }
 
     private static ObjectNode refusal(Kind kind, String description) {
-        return Jmap.object().put("refused", kind.name()).put("description", description);
+        return JmapJson.object().put("refused", kind.name()).put("description", description);
     }
 
     private static ObjectNode run(JmapAccounts accounts, PeerMessage.Task task) throws IOException {
@@ -60,7 +62,7 @@ final class ForwardedService {
                 PeerMessage.JSON.valueToTree(MailboxFacts.serve(accounts, read.listed()));
             case PeerMessage.Subscribe(String name, boolean subscribed) -> {
                 accounts.subscribe(name, subscribed);
-                yield Jmap.object();
+                yield JmapJson.object();
             }
         };
     }
@@ -70,10 +72,10 @@ final class ForwardedService {
         Optional<Blobs.Download> found =
                 blobs.isEmpty() ? Optional.empty() : blobs.get().download(accounts, read.accountId(), read.blobId());
         if (found.isEmpty()) {
-            return Jmap.object();
+            return JmapJson.object();
         }
         try (Blobs.Download blob = found.get()) {
-            return Jmap.object().put("length", blob.length()).put("bytes", blob.read(read.offset(), CHUNK_BYTES));
+            return JmapJson.object().put("length", blob.length()).put("bytes", blob.read(read.offset(), CHUNK_BYTES));
         }
     }
 }

@@ -1,37 +1,16 @@
 package org.posthouse.jmap;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import org.posthouse.fulltext.FullText;
-import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
-import org.posthouse.jmap.methods.CoreEcho;
-import org.posthouse.jmap.methods.EmailChanges;
-import org.posthouse.jmap.methods.EmailGet;
-import org.posthouse.jmap.methods.EmailQuery;
-import org.posthouse.jmap.methods.EmailQueryChanges;
-import org.posthouse.jmap.methods.MailboxChanges;
-import org.posthouse.jmap.methods.MailboxGet;
-import org.posthouse.jmap.methods.MailboxQuery;
-import org.posthouse.jmap.methods.MailboxQueryChanges;
-import org.posthouse.jmap.methods.MailboxSet;
-import org.posthouse.jmap.methods.PrincipalGet;
-import org.posthouse.jmap.methods.PrincipalQuery;
-import org.posthouse.jmap.methods.QuotaChanges;
-import org.posthouse.jmap.methods.QuotaGet;
-import org.posthouse.jmap.methods.QuotaQuery;
-import org.posthouse.jmap.methods.QuotaQueryChanges;
-import org.posthouse.jmap.methods.SearchSnippetGet;
-import org.posthouse.jmap.methods.ThreadChanges;
-import org.posthouse.jmap.methods.ThreadGet;
+import org.posthouse.jmap.protocol.SizeLimits;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.wire.TrustedClock;
@@ -47,8 +26,24 @@ public final class Jmap implements AutoCloseable {
     /// RFC 8621.
     public static final String MAIL = "urn:ietf:params:jmap:mail";
 
+    /// RFC 8621 sections 6 and 7.
+    public static final String SUBMISSION = "urn:ietf:params:jmap:submission";
+
+    /// RFC 8621 section 8.
+    public static final String VACATION = "urn:ietf:params:jmap:vacationresponse";
+
+    /// RFC 9404.
+    public static final String BLOB = "urn:ietf:params:jmap:blob";
+
+    /// RFC 9661.
+    public static final String SIEVE = "urn:ietf:params:jmap:sieve";
+
+    /// RFC 9610.
+    public static final String CONTACTS = "urn:ietf:params:jmap:contacts";
+
     /// RFC 9425.
     public static final String QUOTA = "urn:ietf:params:jmap:quota";
+
     /// RFC 8887. Whoever serves HTTP adds it to the session, and some clients are `using` all that they find there.
     public static final String WEB_SOCKET = "urn:ietf:params:jmap:websocket";
 
@@ -59,9 +54,9 @@ public final class Jmap implements AutoCloseable {
     private final Journal journal = new Journal(TrustedClock.system());
     private final ChangedFolders changedFolders = new ChangedFolders();
     private final Map<String, JmapMethod> methods = new HashMap<>();
-    private final ObjectNode capabilities;
+    private final ObjectNode capabilities = SessionObject.capabilities();
     private final Map<String, Supplier<Optional<ObjectNode>>> addedCapabilities = new TreeMap<>();
-    private Optional<JmapContacts> contacts = Optional.empty();
+    private final List<Extension> extensions = new ArrayList<>();
 
     /// More methods and types than those that read mail.
     public interface Extension {
@@ -92,57 +87,38 @@ public final class Jmap implements AutoCloseable {
             return Map.of();
         }
 
-        /// For push, by type.
+        /// Adds to a session what is offered only at times.
+        default void describe(ObjectNode session, String user) {}
+
+        /// Whether [#describe] may offer a capability.
+        default boolean describes(String capability) {
+            return false;
+        }
+
+        /// Opens a blob that is part of one of the extension's records. The caller confirms.
+        default Optional<MailStore.Body> blob(MailAccount account, String blobId) {
+            return Optional.empty();
+        }
+
+        /// Returns the states that push reports, by type.
         default Map<String, String> states(MailAccount account) {
             return Map.of();
         }
     }
 
-    /// @param quotaBytes of a user; 0 for no limit
-    /// @param texts the virtual server's text index while it has one; without, searches read messages
-    public Jmap(ToLongFunction<String> quotaBytes, Supplier<Optional<FullText>> texts, Extension extension) {
-        this(quotaBytes, texts, extension, EmailIndexes.SHARED);
-    }
-
+    /// @param reading the methods that every engine has, by name
     public Jmap(
-            ToLongFunction<String> quotaBytes,
-            Supplier<Optional<FullText>> texts,
+            Map<String, JmapMethod> reading,
             Extension extension,
-            EmailIndexes indexes) {
-        this(quotaBytes, texts, extension, indexes, JmapCluster.STANDALONE);
-    }
-
-    public Jmap(
-            ToLongFunction<String> quotaBytes,
-            Supplier<Optional<FullText>> texts,
-            Extension extension,
+            AccountQuota quotas,
             EmailIndexes indexes,
             JmapCluster cluster) {
         this.cluster = cluster;
         this.extension = extension;
         this.indexes = indexes;
-        this.quotas = new AccountQuota(quotaBytes);
-        this.capabilities = SessionObject.capabilities().setAll(new TreeMap<>(extension.capabilities()));
-        methods.put("Core/echo", new CoreEcho());
-        methods.put("Mailbox/get", new MailboxGet());
-        methods.put("Mailbox/changes", new MailboxChanges());
-        methods.put("Mailbox/query", new MailboxQuery());
-        methods.put("Mailbox/queryChanges", new MailboxQueryChanges());
-        methods.put("Mailbox/set", new MailboxSet());
-        methods.put("Thread/get", new ThreadGet());
-        methods.put("Thread/changes", new ThreadChanges());
-        methods.put("Email/get", new EmailGet());
-        methods.put("Email/changes", new EmailChanges());
-        methods.put("Email/query", new EmailQuery(texts));
-        methods.put("Email/queryChanges", new EmailQueryChanges(texts));
-        methods.put("SearchSnippet/get", new SearchSnippetGet());
-        methods.put("Quota/get", new QuotaGet(quotas));
-        methods.put("Quota/changes", new QuotaChanges(quotas));
-        methods.put("Quota/query", new QuotaQuery(quotas));
-        methods.put("Quota/queryChanges", new QuotaQueryChanges(quotas));
-        methods.put("Principal/get", new PrincipalGet());
-        methods.put("Principal/query", new PrincipalQuery());
-        methods.putAll(extension.methods());
+        this.quotas = quotas;
+        methods.putAll(reading);
+        add(extension);
     }
 
     /// Adds methods whose work needs this engine. Only before it serves anybody.
@@ -153,14 +129,18 @@ public final class Jmap implements AutoCloseable {
         addedCapabilities.put(capability, value);
     }
 
-    /// Adds address books. Only before it serves anybody.
-    public void add(JmapContacts added) {
+    /// Adds more methods and types. Call it only before the engine serves anybody.
+    public void add(Extension added) {
         methods.putAll(added.methods());
-        contacts = Optional.of(added);
+        capabilities.setAll(new TreeMap<>(added.capabilities()));
+        extensions.add(added);
     }
 
-    Optional<JmapContacts> contacts() {
-        return contacts;
+    /// Opens a blob that is part of an extension's record.
+    Optional<MailStore.Body> blob(MailAccount account, String blobId) {
+        return extensions.stream()
+                .flatMap(each -> each.blob(account, blobId).stream())
+                .findFirst();
     }
 
     /// The session object (RFC 8620 section 2).
@@ -176,7 +156,7 @@ public final class Jmap implements AutoCloseable {
     ObjectNode session(JmapCaller caller) {
         ObjectNode offered = capabilities.deepCopy();
         addedCapabilities.forEach((name, value) -> value.get().ifPresent(json -> offered.set(name, json)));
-        return SessionObject.of(caller.user(), offered, accounts(caller).listed(), extension, contacts);
+        return SessionObject.of(caller.user(), offered, accounts(caller).listed(), sizes(), extensions);
     }
 
     /// Carries out a request (RFC 8620 section 3.3).
@@ -207,8 +187,8 @@ public final class Jmap implements AutoCloseable {
 
     /// By type.
     Map<String, String> states(MailAccount account) {
-        Map<String, String> states = new TreeMap<>(extension.states(account));
-        contacts.ifPresent(each -> states.putAll(each.states(account)));
+        Map<String, String> states = new TreeMap<>();
+        extensions.forEach(each -> states.putAll(each.states(account)));
         String emails = account.emailState();
         states.put("Mailbox", account.mailboxState());
         states.put("Email", emails);
@@ -261,16 +241,8 @@ public final class Jmap implements AutoCloseable {
     boolean offers(String capability) {
         return capabilities.has(capability)
                 || addedCapabilities.containsKey(capability)
-                || (contacts.isPresent() && capability.equals(JmapContacts.CAPABILITY))
+                || extensions.stream().anyMatch(each -> each.describes(capability))
                 || capability.equals(WEB_SOCKET);
-    }
-
-    public static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
-    }
-
-    public static ArrayNode array() {
-        return JsonNodeFactory.instance.arrayNode();
     }
 
     /// Frees the memory of its accounts.

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.imap.Namespaces;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;

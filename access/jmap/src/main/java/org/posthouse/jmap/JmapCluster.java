@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.directory.Addresses;
-import org.posthouse.jmap.sending.Colleagues;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;

@@ -2,8 +2,7 @@ package org.posthouse.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.contacts.JmapContacts;
-import org.posthouse.jmap.sieve.JmapSieve;
+import org.posthouse.jmap.protocol.Arguments;
 
 /// One method, such as `Email/get`.
 public interface JmapMethod {
@@ -12,13 +11,13 @@ public interface JmapMethod {
         return switch (name.substring(0, name.indexOf('/'))) {
             case "Core", "PushSubscription" -> Jmap.CORE;
             case "Mailbox", "Thread", "Email", "SearchSnippet" -> Jmap.MAIL;
-            case "Identity", "EmailSubmission" -> Writing.SUBMISSION;
-            case "VacationResponse" -> Writing.VACATION;
-            case "SieveScript" -> JmapSieve.CAPABILITY;
-            case "AddressBook", "ContactCard" -> JmapContacts.CAPABILITY;
+            case "Identity", "EmailSubmission" -> Jmap.SUBMISSION;
+            case "VacationResponse" -> Jmap.VACATION;
+            case "SieveScript" -> Jmap.SIEVE;
+            case "AddressBook", "ContactCard" -> Jmap.CONTACTS;
             case "Quota" -> Jmap.QUOTA;
             case "Principal" -> Principals.CAPABILITY;
-            case "Blob" -> name.equals("Blob/copy") ? Jmap.CORE : Writing.BLOB;
+            case "Blob" -> name.equals("Blob/copy") ? Jmap.CORE : Jmap.BLOB;
             default -> throw new IllegalArgumentException("no capability is declared for " + name);
         };
     }

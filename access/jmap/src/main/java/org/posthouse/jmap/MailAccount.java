@@ -1,7 +1,6 @@
 package org.posthouse.jmap;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -12,13 +11,18 @@ import java.util.stream.Stream;
 import org.posthouse.jmap.index.AccountIndex;
 import org.posthouse.jmap.index.DiskAccount;
 import org.posthouse.jmap.index.DiskIndex;
+import org.posthouse.jmap.index.Email;
 import org.posthouse.jmap.index.EmailHistory;
 import org.posthouse.jmap.index.EmailIndex;
 import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.index.IndexedEmail;
+import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.index.MailboxTree;
 import org.posthouse.jmap.index.ModSeqs;
 import org.posthouse.jmap.mime.MessageSurvey;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
@@ -28,8 +32,6 @@ import org.posthouse.mailstore.index.MessageRow;
 /// An account as one user sees it during one request, on one thread. It looks at the store when it is first asked,
 /// and again after [#changed]. What it tells counts once [MailStore#confirm] has returned.
 public final class MailAccount {
-    public static final Duration INDEX_WAIT_MAX = Duration.ofSeconds(60);
-
     private final JmapAccounts accounts;
     private final String id;
     private final String owner;
@@ -40,16 +42,12 @@ public final class MailAccount {
     private EmailIndex index; // null until it has caught up
     private EmailIndexes.Name indexName;
 
-    public interface Reading<I extends AccountIndex, T> {
-        T from(I index) throws IOException;
-    }
-
     MailAccount(JmapAccounts accounts, String id, String owner, MailStore store) {
         this.accounts = accounts;
         this.id = id;
         this.owner = owner;
         this.store = store;
-        this.disk = new DiskAccount(this);
+        this.disk = new DiskAccount(store, owner, personal(), this::readTree);
     }
 
     /// Its JMAP id.
@@ -193,7 +191,7 @@ public final class MailAccount {
 
     public MailboxTree tree() {
         if (tree == null) {
-            tree = MailboxTree.read(this);
+            tree = MailboxTreeReader.read(this);
         }
         return tree;
     }
@@ -204,7 +202,7 @@ public final class MailAccount {
     }
 
     /// Reads an index that has caught up: the one on disk if it can answer. The reading may be abandoned and repeated.
-    public <T> T read(Reading<AccountIndex, T> reading) throws IOException {
+    public <T> T read(AccountIndex.Reading<AccountIndex, T> reading) throws IOException {
         Optional<T> result = disk.read(reading);
         if (result.isEmpty()) {
             return readInMemory(reading);
@@ -214,7 +212,7 @@ public final class MailAccount {
     }
 
     /// The same for a reading that needs the whole account.
-    public <T> T readWhole(Reading<EmailIndex, T> reading) throws IOException {
+    public <T> T readWhole(AccountIndex.Reading<EmailIndex, T> reading) throws IOException {
         return read(known -> switch (known) {
             case EmailIndex whole -> reading.from(whole);
             case DiskIndex _ -> throw new DiskIndex.NeedsWholeAccount();
@@ -222,7 +220,7 @@ public final class MailAccount {
     }
 
     /// Reads the index in memory, under its lock.
-    private <T> T readInMemory(Reading<AccountIndex, T> reading) throws IOException {
+    private <T> T readInMemory(AccountIndex.Reading<AccountIndex, T> reading) throws IOException {
         disk.invalidate();
         EmailIndexes indexes = accounts.jmap().indexes();
         if (index == null) {
@@ -258,7 +256,7 @@ public final class MailAccount {
 
     private static void acquire(ReentrantLock lock) {
         try {
-            if (lock.tryLock(INDEX_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (lock.tryLock(AccountIndex.WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
                 return;
             }
         } catch (InterruptedException _) {

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.posthouse.folders.PublicFolders;
+import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.Keywords;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 

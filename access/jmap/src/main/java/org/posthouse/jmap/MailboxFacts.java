@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.posthouse.folders.PublicFolders;
+import org.posthouse.jmap.index.MailboxTree;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Annotation;
 import org.posthouse.mailstore.MailStore;

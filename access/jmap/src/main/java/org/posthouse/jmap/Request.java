@@ -26,6 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.RequestException;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +56,7 @@ final class Request {
     private final JsonNode json; // missing for a forwarded call
     private final Set<String> using = new HashSet<>();
     private final Map<String, String> createdIds = new LinkedHashMap<>();
-    private final ArrayNode responses = Jmap.array();
+    private final ArrayNode responses = JmapJson.array();
     private long spentBytes;
     private long openedBytes;
 
@@ -69,7 +75,7 @@ final class Request {
             using.add(capability.textValue());
         }
         if (using.contains(Jmap.MAIL)) { // Bulwark names no other capability when it sends mail or reads the quota
-            using.addAll(List.of(Writing.SUBMISSION, Jmap.QUOTA));
+            using.addAll(List.of(Jmap.SUBMISSION, Jmap.QUOTA));
         }
         if (json.get("methodCalls").size() > JmapLimits.CALLS_MAX) {
             throw RequestException.limit("maxCallsInRequest", "more than " + JmapLimits.CALLS_MAX + " calls");
@@ -103,7 +109,7 @@ final class Request {
         Request request = new Request(accounts, forwarded);
         Call call = new Call(request, forwarded.index(), forwarded.part());
         request.answer(forwarded.method(), call, forwarded::arguments, NullNode.getInstance());
-        return Jmap.object().put("openedBytes", request.openedBytes).set("responses", request.responses);
+        return JmapJson.object().put("openedBytes", request.openedBytes).set("responses", request.responses);
     }
 
     private static JsonNode parse(byte[] body) {
@@ -141,7 +147,7 @@ final class Request {
                     () -> ResultReferences.resolve((ObjectNode) invocation.get(1), responses, call);
             answer(invocation.get(0).textValue(), call, arguments, invocation.get(2));
         }
-        ObjectNode response = Jmap.object().set("methodResponses", responses);
+        ObjectNode response = JmapJson.object().set("methodResponses", responses);
         if (json.hasNonNull("createdIds")) {
             createdIds.forEach(response.putObject("createdIds")::put);
         }

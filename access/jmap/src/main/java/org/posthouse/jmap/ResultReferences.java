@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// Arguments that are taken from earlier responses (RFC 8620 section 3.7).
 final class ResultReferences {
@@ -12,7 +15,7 @@ final class ResultReferences {
     /// The arguments with a value for each `#name`. What is taken counts as answer, or references to references
     /// would let a small request have an endless one.
     static ObjectNode resolve(ObjectNode given, ArrayNode responses, Call call) {
-        ObjectNode resolved = Jmap.object();
+        ObjectNode resolved = JmapJson.object();
         for (Map.Entry<String, JsonNode> each : given.properties()) {
             String name = each.getKey();
             if (!name.startsWith("#")) {
@@ -49,7 +52,7 @@ final class ResultReferences {
         }
         String token = tokens[at].replace("~1", "/").replace("~0", "~");
         if (from.isArray() && token.equals("*")) {
-            ArrayNode all = Jmap.array();
+            ArrayNode all = JmapJson.array();
             for (JsonNode item : from) {
                 JsonNode found = follow(item, tokens, at + 1);
                 if (found instanceof ArrayNode several) {

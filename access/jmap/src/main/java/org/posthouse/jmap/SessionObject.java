@@ -2,11 +2,13 @@ package org.posthouse.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
-import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailOrder;
-import org.posthouse.jmap.methods.StandardQuery;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.protocol.SizeLimits;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Mailbox;
 
@@ -15,7 +17,7 @@ final class SessionObject {
     private SessionObject() {}
 
     static ObjectNode capabilities() {
-        ObjectNode capabilities = Jmap.object();
+        ObjectNode capabilities = JmapJson.object();
         capabilities
                 .putObject(Jmap.CORE)
                 .put("maxConcurrentUpload", JmapLimits.UPLOADS_AT_ONCE_MAX)
@@ -25,7 +27,7 @@ final class SessionObject {
                 .put("maxObjectsInGet", JmapLimits.GET_OBJECTS_MAX)
                 .put("maxObjectsInSet", JmapLimits.SET_OBJECTS_MAX)
                 .putArray("collationAlgorithms")
-                .add(StandardQuery.COLLATION);
+                .add(QueryTerms.COLLATION);
         capabilities.putObject(Jmap.MAIL);
         capabilities.putObject(Jmap.QUOTA);
         capabilities.putObject(Principals.CAPABILITY);
@@ -38,11 +40,10 @@ final class SessionObject {
             String user,
             ObjectNode capabilities,
             List<MailAccount> accounts,
-            Jmap.Extension extension,
-            Optional<JmapContacts> contacts) {
-        SizeLimits sizes = extension.sizes();
+            SizeLimits sizes,
+            List<Jmap.Extension> extensions) {
         capabilities.withObjectProperty(Jmap.CORE).put("maxSizeUpload", sizes.uploadBytesMax());
-        ObjectNode session = Jmap.object().put("username", user).set("capabilities", capabilities);
+        ObjectNode session = JmapJson.object().put("username", user).set("capabilities", capabilities);
         ObjectNode listed = session.putObject("accounts");
         ObjectNode primary = session.putObject("primaryAccounts");
         for (MailAccount account : accounts) {
@@ -53,7 +54,7 @@ final class SessionObject {
                     .putObject("accountCapabilities");
             offered.set(Jmap.MAIL, mail(account, sizes));
             offered.putObject(Principals.MAIL_SHARE);
-            offered.setAll(new TreeMap<>(extension.accountCapabilities(account)));
+            extensions.forEach(each -> offered.setAll(new TreeMap<>(each.accountCapabilities(account))));
             if (account.personal()) {
                 offered.putObject(Jmap.QUOTA);
                 offered.putObject(Principals.CAPABILITY).put("currentUserPrincipalId", Principals.id(user));
@@ -65,7 +66,7 @@ final class SessionObject {
                         .put("principalId", Principals.id(account.owner()));
             }
         }
-        contacts.ifPresent(each -> each.describe(session, user));
+        extensions.forEach(each -> each.describe(session, user));
         return session.put("state", Ids.digest(session.toString()));
     }
 
@@ -79,7 +80,7 @@ final class SessionObject {
 
     /// RFC 8621 section 1.3.1.
     private static ObjectNode mail(MailAccount account, SizeLimits sizes) {
-        ObjectNode mail = Jmap.object()
+        ObjectNode mail = JmapJson.object()
                 .put("maxMailboxesPerEmail", JmapLimits.EMAIL_MAILBOXES_MAX)
                 .put("maxMailboxDepth", MailboxNames.LEVELS_MAX)
                 .put("maxSizeMailboxName", JmapLimits.MAILBOX_NAME_BYTES_MAX)

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.posthouse.jmap.index.MailboxTree;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;

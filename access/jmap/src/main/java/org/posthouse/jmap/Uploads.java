@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.posthouse.jmap.index.Email;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Octets;
 import org.posthouse.mail.UidSet;
@@ -48,7 +49,7 @@ public record Uploads(InstantSource clock, long userBytesMax, int userUploadsMax
     private static final RecordKind<Long> UIDS =
             RecordKind.ofServer(Memos.userTable(Mailbox.UPLOADS), RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
-    Uploads(InstantSource clock) {
+    public Uploads(InstantSource clock) {
         this(clock, 250_000_000, PAGE / 2);
     }
 

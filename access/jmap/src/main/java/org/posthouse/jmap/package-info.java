@@ -13,6 +13,7 @@
 /// - An account shows nothing of a mailbox that is not shared with its reader ([JmapAccounts]).
 /// - No answer leaves before the store has confirmed that this node owns the virtual server.
 ///
-/// **To read first**: [Jmap] (the entry and the list of methods), [Request] and [Call] (the engine), [MailAccount]
-/// (what a method sees), [AccountIndex] and [EmailHistory]; for changes [Writing] and [Journal].
+/// **To read first**: [Jmap] (the entry), [Request] and [Call] (the engine), [MailAccount] (what a method sees), and
+/// for changes [Journal]. This package is the engine and knows no method. Below it stand `protocol`, `mime` and
+/// `index`; above it `standard`, the packages of methods, and on top their list in `server`.
 package org.posthouse.jmap;

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.protocol.RequestException;
+import org.posthouse.jmap.protocol.SizeLimits;
 import org.posthouse.mail.Octets;
 import org.posthouse.mailstore.ForwardingStore;
 import org.posthouse.mailstore.MailStore;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;

@@ -30,7 +30,11 @@ import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.jscontact.CardCheck;
 import org.posthouse.jmap.jscontact.CardEdit;
 import org.posthouse.jmap.jscontact.JsContact;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.server.Writing;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
@@ -312,7 +316,8 @@ class ContactsTest {
                             + " {'\\n': true}]")) {
                 try {
                     String text = CardEdit.apply(
-                            old, StandardSet.patched(old.json(), Jmap.object().set(path, value)));
+                            old,
+                            StandardSet.patched(old.json(), JmapJson.object().set(path, value)));
                     assertThat(ContactCards.check(text).uid()).as(text).isEqualTo("A-1");
                     stored++;
                 } catch (SetError e) {
@@ -437,7 +442,7 @@ class ContactsTest {
     }
 
     private String creations(int from, int count) {
-        ObjectNode create = Jmap.object();
+        ObjectNode create = JmapJson.object();
         for (int at = from; at < from + count; at++) {
             create.set("c" + at, json("""
                     {addressBookIds: {'%s': true}, name: {components: [{kind: 'given', value: 'Given%d'},

@@ -21,6 +21,9 @@ import org.posthouse.folders.FolderSettings;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.jmap.JmapFixture.User;
 import org.posthouse.jmap.index.EmailIndexes;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.RequestException;
+import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -248,7 +251,8 @@ class EngineTest {
 
     @Test
     void anAccountThatDoesNotFitIsRefusedAndOthersMakeRoom() {
-        Jmap small = new Jmap(_ -> 0, Optional::empty, Jmap.Extension.NONE, new EmailIndexes(2));
+        Jmap small = JmapMethods.engine(
+                _ -> 0, Optional::empty, Jmap.Extension.NONE, new EmailIndexes(2), JmapCluster.STANDALONE);
         User one = fixture.user(user.address(), small);
         User other = fixture.user(fixture.newUser().address(), small);
         for (User each : List.of(one, other, one, other)) {

@@ -25,6 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.posthouse.fulltext.FullText;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -89,7 +92,7 @@ public final class JmapFixture implements AutoCloseable {
 
     /// Another engine on the same store. It remembers nothing, like a new owner.
     public Jmap engine(Jmap.Extension extension) {
-        return new Jmap(this::quotaBytes, () -> Optional.of(texts), extension);
+        return JmapMethods.engine(this::quotaBytes, () -> Optional.of(texts), extension);
     }
 
     /// Of a user; 0 for no limit.
@@ -242,7 +245,7 @@ public final class JmapFixture implements AutoCloseable {
         /// @param calls as for [JmapFixture#json]: `[['Email/get', {ids: []}, 'a']]`
         /// @return `methodResponses`, as a client would parse them
         public JsonNode request(String requestId, String calls, Object... values) {
-            ObjectNode request = Jmap.object().set("methodCalls", json(calls, values));
+            ObjectNode request = JmapJson.object().set("methodCalls", json(calls, values));
             request.get("methodCalls").forEach(call -> ((ObjectNode) call.get(1))
                     .putIfAbsent("accountId", TextNode.valueOf(accountId())));
             ArrayNode using = request.putArray("using");

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.delivery.rules.SieveScripts;
-import org.posthouse.jmap.sieve.JmapSieve;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
@@ -135,9 +136,9 @@ class JmapSieveTest extends WritingFixture {
     void notOfferedDuringAnUpgrade() {
         try (Jmap early = fixture.engine(
                 new Writing(new Sending(List::of, Optional::empty), () -> now, () -> ClusterImage.RULES_LEVEL - 1))) {
-            assertThat(jmap.session(ann.caller(), "").get("primaryAccounts").has(JmapSieve.CAPABILITY))
+            assertThat(jmap.session(ann.caller(), "").get("primaryAccounts").has(Jmap.SIEVE))
                     .isTrue();
-            assertThat(early.session(ann.caller(), "").get("primaryAccounts").has(JmapSieve.CAPABILITY))
+            assertThat(early.session(ann.caller(), "").get("primaryAccounts").has(Jmap.SIEVE))
                     .isFalse();
             assertThat(fixture.user(ann.address(), early).error("SieveScript/set", "{}"))
                     .isEqualTo("accountNotSupportedByMethod");

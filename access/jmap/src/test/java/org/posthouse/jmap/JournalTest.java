@@ -16,6 +16,9 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
@@ -65,9 +68,9 @@ class JournalTest extends WritingFixture {
     }
 
     private JsonNode at(MailStore owner, Writing writer, JsonNode calls) {
-        ObjectNode request = Jmap.object().set("methodCalls", calls);
+        ObjectNode request = JmapJson.object().set("methodCalls", calls);
         calls.forEach(call -> ((ObjectNode) call.get(1)).put("accountId", ann.accountId()));
-        List.of(Jmap.MAIL, Writing.SUBMISSION, Writing.BLOB).forEach(request.putArray("using")::add);
+        List.of(Jmap.MAIL, Jmap.SUBMISSION, Jmap.BLOB).forEach(request.putArray("using")::add);
         try (Jmap engine = fixture.engine(writer)) {
             JmapCaller caller =
                     new JmapCaller(ann.address(), owner, ann.caller().client());

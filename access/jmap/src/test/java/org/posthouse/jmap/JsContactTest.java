@@ -14,7 +14,8 @@ import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.VProperty;
 import org.posthouse.jmap.jscontact.CardEdit;
 import org.posthouse.jmap.jscontact.JsContact;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// The conversion of RFC 9555, and the rules of RFC 9553.
 class JsContactTest {

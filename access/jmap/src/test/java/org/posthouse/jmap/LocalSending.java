@@ -18,6 +18,7 @@ import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.delivery.rules.VacationReplies;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
+import org.posthouse.jmap.sending.Sending;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;

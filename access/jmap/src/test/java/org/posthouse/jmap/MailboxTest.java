@@ -20,6 +20,7 @@ import org.posthouse.folders.FolderSettings;
 import org.posthouse.folders.PublicFolder;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.jmap.JmapFixture.User;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;

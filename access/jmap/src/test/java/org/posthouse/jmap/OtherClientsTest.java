@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.jmap.protocol.JmapJson;
 
 /// Requests in the forms that other people's clients give them, and the rules of RFC 8620 section 5.3.
 class OtherClientsTest extends WritingFixture {
@@ -34,7 +35,7 @@ class OtherClientsTest extends WritingFixture {
             """;
 
     private JsonNode request(List<String> using, String calls, Object... values) {
-        ObjectNode request = Jmap.object().set("methodCalls", JmapFixture.json(calls, values));
+        ObjectNode request = JmapJson.object().set("methodCalls", JmapFixture.json(calls, values));
         request.get("methodCalls").forEach(call -> ((ObjectNode) call.get(1)).put("accountId", ann.accountId()));
         using.forEach(request.putArray("using")::add);
         return jmap.request(
@@ -63,13 +64,13 @@ class OtherClientsTest extends WritingFixture {
     private static JsonNode reversed(JsonNode value) {
         if (!value.isObject()) {
             return value.isArray()
-                    ? Jmap.array()
+                    ? JmapJson.array()
                             .addAll(value.valueStream()
                                     .map(OtherClientsTest::reversed)
                                     .toList())
                     : value;
         }
-        ObjectNode other = Jmap.object();
+        ObjectNode other = JmapJson.object();
         value.propertyStream().toList().reversed().forEach(each -> other.set(each.getKey(), reversed(each.getValue())));
         return other;
     }
@@ -260,7 +261,7 @@ class OtherClientsTest extends WritingFixture {
 
     private JsonNode changesSince(JsonNode set) {
         JsonNode changes = ann.atNewOwner().call("Mailbox/changes", "{sinceState: %s}", set.get("oldState"));
-        return Jmap.array()
+        return JmapJson.array()
                 .addAll(Stream.of("created", "updated", "destroyed", "updatedProperties")
                         .map(changes::get)
                         .toList());

@@ -23,6 +23,8 @@ import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.jmap.index.EmailIndexes;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.records.RecordLifetime;
@@ -311,7 +313,7 @@ class ScheduledMailTest extends WritingFixture {
                 return asked.add(server);
             }
         };
-        try (Jmap moved = new Jmap(_ -> 0, Optional::empty, writing, EmailIndexes.SHARED, cluster)) {
+        try (Jmap moved = JmapMethods.engine(_ -> 0, Optional::empty, writing, EmailIndexes.SHARED, cluster)) {
             writing.scheduled().sendDue(moved, store, "vs2");
         }
         assertThat(asked).containsExactly("vs1");

@@ -20,6 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.imap.search.RemoteText;
 import org.posthouse.jmap.index.EmailIndexes;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.link.Link;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -175,7 +178,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
         Server(int number) {
             this.name = "vs" + number;
             this.fixture = FIXTURES.get(number);
-            this.jmap = new Jmap(fixture::quotaBytes, Optional::empty, writing, EmailIndexes.SHARED, this);
+            this.jmap = JmapMethods.engine(fixture::quotaBytes, Optional::empty, writing, EmailIndexes.SHARED, this);
         }
 
         @Override

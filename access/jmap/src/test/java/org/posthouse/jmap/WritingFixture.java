@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.wire.TrustedClock;

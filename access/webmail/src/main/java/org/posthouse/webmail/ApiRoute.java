@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.UserShares;
 import org.posthouse.http.Problem;
-import org.posthouse.jmap.JmapLimits;
-import org.posthouse.jmap.RequestException;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.RequestException;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.wire.Computing;
 

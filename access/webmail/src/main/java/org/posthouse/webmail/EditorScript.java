@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.http.Problem;
-import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.protocol.Ids;
 
 /// Writes the editor's rules as a Sieve script, and reads them back from JSON in its comments. A checksum in the
 /// first line shows whether anything else has edited it.

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.UUID;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.Principals;
-import org.posthouse.jmap.Writing;
 
 /// Makes the requests with which the page begins, while the browser still fetches the page's script. The page takes an
 /// answer only for the very same calls (`jmap.js`), so one that asks differently is slower but not wrong.
@@ -60,7 +59,7 @@ final class InboxPreload {
         request.putArray("using")
                 .add(Jmap.CORE)
                 .add(Jmap.MAIL)
-                .add(Writing.VACATION)
+                .add(Jmap.VACATION)
                 .add(Principals.MAIL_SHARE);
         ObjectNode response =
                 visit.jmap().request(visit.caller(), UUID.randomUUID().toString(), MailVisit.bytes(request));

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.posthouse.dav.Dav;
 import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.scheduling.CalendarScheduler;
 import org.posthouse.session.Login;
 import org.posthouse.wire.Duplex;
@@ -67,7 +68,7 @@ public final class JmapRehearsal {
     public static void run(JmapService service, Login login) throws IOException {
         Writing writing = new Writing(
                 new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
-        try (Jmap jmap = new Jmap(_ -> 0, Optional::empty, writing)) {
+        try (Jmap jmap = JmapMethods.engine(_ -> 0, Optional::empty, writing)) {
             Dav dav = new Dav(_ -> 0, CalendarScheduler.ofNobody());
             new JmapRehearsal(service, new JmapService.Served(login, jmap, writing.blobs(), dav, () -> false)).run();
         }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
 import org.posthouse.http.Problem;
-import org.posthouse.jmap.RequestException;
+import org.posthouse.jmap.protocol.RequestException;
 import org.posthouse.mailstore.StoreException;
 
 /// Where [MailRoutes] are registered. Nothing reaches one without a user, and this is the one place that turns their

@@ -11,11 +11,12 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.http.Problem;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.index.AccountIndex;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.sieve.Sieve;
@@ -42,8 +43,8 @@ final class RulePreview {
         }
         SieveScript probe = SieveScripts.check("preview", EditorScript.probe(EditorRule.of(request.path("rule"))));
         Host host = new Host("", account.user(), clock.instant().atZone(ZoneOffset.UTC));
-        return Computing.MAIL.run(MailAccount.INDEX_WAIT_MAX.plus(Duration.ofMinutes(1)), () -> {
-            ArrayNode matches = Jmap.array();
+        return Computing.MAIL.run(AccountIndex.WAIT_MAX.plus(Duration.ofMinutes(1)), () -> {
+            ArrayNode matches = JmapJson.array();
             long until = clock.millis() + WORK_MILLIS_MAX;
             int checked = 0;
             while (checked < ids.size() && (checked == 0 || clock.millis() < until)) {
@@ -53,7 +54,7 @@ final class RulePreview {
                 }
                 Computing.giveWay();
             }
-            return Jmap.object().put("checked", checked).set("matches", matches);
+            return JmapJson.object().put("checked", checked).set("matches", matches);
         });
     }
 

@@ -21,9 +21,9 @@ import org.posthouse.delivery.senders.UserSenders;
 import org.posthouse.http.JsonBody;
 import org.posthouse.http.Problem;
 import org.posthouse.http.WebmailSignIn;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.sieve.SieveLimits;
 
 /// The page's routes for rules and sender lists. A request states the wanted result, so it is safe to repeat.
@@ -95,7 +95,7 @@ public record RuleRoutes(WebmailSignIn sessions, IntSupplier featureLevel, Insta
         Optional<OwnScript> own = own(scripts);
         List<EditorRule> rules =
                 resolved(account(visit), own.map(OwnScript::rules).orElse(List.of()));
-        ObjectNode answer = Jmap.object()
+        ObjectNode answer = JmapJson.object()
                 .put("state", Long.toString(scripts.state()))
                 .put("active", own.isPresent() && own.get().script().active())
                 .set("rules", EditorRule.JSON.valueToTree(rules));
@@ -170,7 +170,7 @@ public record RuleRoutes(WebmailSignIn sessions, IntSupplier featureLevel, Insta
     }
 
     private static ObjectNode senders(MailVisit visit) {
-        ObjectNode answer = Jmap.object();
+        ObjectNode answer = JmapJson.object();
         new UserSenders(visit.store(), visit.user())
                 .list()
                 .forEach((sender, action) -> answer.put(sender, action.word()));

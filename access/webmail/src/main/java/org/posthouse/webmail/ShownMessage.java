@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.posthouse.jmap.BlobReader;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.mime.BodyPart;
 import org.posthouse.jmap.mime.EmbeddedParts;
 import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.jmap.mime.Wrapper;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.HtmlText;
 

@@ -24,7 +24,7 @@ import org.posthouse.http.CredentialNames;
 import org.posthouse.http.Problem;
 import org.posthouse.http.SharedKeyPair;
 import org.posthouse.http.WebAccess;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.jmap.push.PushGateway;
 import org.posthouse.jmap.push.PushSubscription;
 
@@ -148,7 +148,7 @@ public final class WebPush implements PushGateway {
     }
 
     private String token(String user, URI service) throws IOException, GeneralSecurityException {
-        JsonNode claims = Jmap.object()
+        JsonNode claims = JmapJson.object()
                 .put("aud", "https://" + service.getHost() + (port(service) == 443 ? "" : ":" + port(service)))
                 .put(
                         "exp",

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.posthouse.jmap.contacts.JmapContacts;
+import org.posthouse.jmap.Jmap;
 import org.posthouse.testkit.DavAnswer;
 import org.posthouse.testkit.DavTexts;
 
@@ -23,7 +23,7 @@ class ContactsHttpTest {
 
     static JsonNode call(WebClient client, String account, String method, String arguments) {
         return WebClient.json(client.api("{'using':['%s'],'methodCalls':[['%s',{'accountId':'%s',%s},'0']]}"
-                        .formatted(JmapContacts.CAPABILITY, method, account, arguments)))
+                        .formatted(Jmap.CONTACTS, method, account, arguments)))
                 .at("/methodResponses/0/1");
     }
 

@@ -22,9 +22,8 @@ import org.posthouse.frontend.HttpRelay;
 import org.posthouse.frontend.JmapRelay;
 import org.posthouse.frontend.WebCredentials;
 import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.Principals;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.JmapLimits;
 import org.posthouse.testkit.Wait;
 
 /// Requests that have one answer, through the front end.
@@ -56,7 +55,7 @@ class JmapHttpTest {
         assertThat(preloaded.findValuesAsText("subject")).containsExactly("first");
         for (JsonNode each : preloaded) {
             String using = "'using':['%s','%s','%s','%s']"
-                    .formatted(Jmap.CORE, Jmap.MAIL, Writing.VACATION, Principals.MAIL_SHARE);
+                    .formatted(Jmap.CORE, Jmap.MAIL, Jmap.VACATION, Principals.MAIL_SHARE);
             assertThat(json(client.api("{" + using + ",'methodCalls':" + each.get("methodCalls") + "}"))
                             .get("methodResponses"))
                     .isEqualTo(each.get("methodResponses"));

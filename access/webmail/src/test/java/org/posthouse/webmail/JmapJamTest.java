@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.RandomSecrets;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.testkit.Installed;
 import org.posthouse.testkit.Wait;
 
@@ -54,7 +54,7 @@ class JmapJamTest {
         }
 
         assertThat(WebClient.json(Files.readString(output)))
-                .isEqualTo(Jmap.object()
+                .isEqualTo(JmapJson.object()
                         .put("user", user)
                         .put("text", "Please pay.")
                         .put("source", message)

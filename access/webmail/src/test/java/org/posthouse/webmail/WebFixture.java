@@ -33,14 +33,15 @@ import org.posthouse.fulltext.FullText;
 import org.posthouse.http.HttpServer;
 import org.posthouse.http.Problem;
 import org.posthouse.http.WebmailSignIn;
+import org.posthouse.jmap.Colleagues;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCluster;
 import org.posthouse.jmap.LocalSending;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
-import org.posthouse.jmap.sending.Colleagues;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.jobs.Background;
 import org.posthouse.link.Authority;
 import org.posthouse.link.Link;
@@ -284,7 +285,7 @@ public final class WebFixture implements AutoCloseable {
                 return colleagues;
             }
         };
-        Jmap engine = opened(new Jmap(
+        Jmap engine = opened(JmapMethods.engine(
                 user -> cluster.user(user).quotaBytes(),
                 () -> Optional.of(texts),
                 writing,

@@ -38,8 +38,9 @@ import org.posthouse.folders.PublicFolder;
 import org.posthouse.imap.ImapSettings;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Mailbox;
@@ -182,7 +183,7 @@ class WholeRestoreTest {
         final OneNode node;
         final Intake intake;
         private final Listener listener;
-        private final Jmap jmap = new Jmap(
+        private final Jmap jmap = JmapMethods.engine(
                 _ -> 0, Optional::empty, new Writing(new Sending(List::of, Optional::empty), InstantSource.system()));
 
         Site(OneNode node) throws IOException {
@@ -260,7 +261,7 @@ class WholeRestoreTest {
                     .get(Jmap.MAIL)
                     .asText();
             String request = "{'using': ['%s', '%s', '%s'], 'methodCalls': [['%s', {'accountId': '%s', %s}, 'a']]}"
-                    .formatted(Jmap.CORE, Jmap.MAIL, Writing.SUBMISSION, method, shared ? "public" : own, arguments);
+                    .formatted(Jmap.CORE, Jmap.MAIL, Jmap.SUBMISSION, method, shared ? "public" : own, arguments);
             JsonNode response = jmap.request(
                             caller,
                             UUID.randomUUID().toString(),

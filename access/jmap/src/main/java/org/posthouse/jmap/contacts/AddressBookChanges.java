@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.methods.StandardChanges;
-import org.posthouse.jmap.methods.StandardChanges.Kind;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.ChangeKind;
+import org.posthouse.jmap.standard.StandardChanges;
 
 /// `AddressBook/changes` (RFC 9610 section 2.2).
 record AddressBookChanges(JmapContacts contacts) implements JmapMethod {
@@ -19,14 +19,14 @@ record AddressBookChanges(JmapContacts contacts) implements JmapMethod {
         return account.own(
                 StandardChanges.answer(account.mail, arguments, AddressBookJson.state(account), (from, to) -> {
                     Map<String, String> before = AddressBookJson.versions(from);
-                    SortedMap<String, Kind> changes = new TreeMap<>();
+                    SortedMap<String, ChangeKind> changes = new TreeMap<>();
                     AddressBookJson.versions(to).forEach((id, version) -> {
                         String old = before.remove(id);
                         if (!version.equals(old)) {
-                            changes.put(id, old == null ? Kind.CREATED : Kind.UPDATED);
+                            changes.put(id, old == null ? ChangeKind.CREATED : ChangeKind.UPDATED);
                         }
                     });
-                    before.keySet().forEach(id -> changes.put(id, Kind.DESTROYED));
+                    before.keySet().forEach(id -> changes.put(id, ChangeKind.DESTROYED));
                     return changes;
                 }));
     }

@@ -3,10 +3,10 @@ package org.posthouse.jmap.contacts;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.methods.StandardGet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `AddressBook/get` (RFC 9610 section 2.1).
 record AddressBookGet(JmapContacts contacts) implements JmapMethod {

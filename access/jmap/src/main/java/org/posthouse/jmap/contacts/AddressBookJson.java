@@ -18,12 +18,13 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.UserCollections;
-import org.posthouse.jmap.Arguments;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// An AddressBook object (RFC 9610 section 2), whose properties are stored as those of WebDAV.
 final class AddressBookJson {
@@ -31,8 +32,8 @@ final class AddressBookJson {
 
     private static final QName NAME = new QName("DAV:", "displayname");
     private static final QName DESCRIPTION = new QName("urn:ietf:params:xml:ns:carddav", "addressbook-description");
-    private static final QName ORDER = new QName(JmapContacts.CAPABILITY, "sortOrder");
-    private static final QName SUBSCRIBED = new QName(JmapContacts.CAPABILITY, "isSubscribed");
+    private static final QName ORDER = new QName(Jmap.CONTACTS, "sortOrder");
+    private static final QName SUBSCRIBED = new QName(Jmap.CONTACTS, "isSubscribed");
     private static final int NAME_BYTES_MAX = 255;
     private static final int DESCRIPTION_CHARS_MAX = 2_000;
     private static final int ID_CHARS = 8;
@@ -75,7 +76,7 @@ final class AddressBookJson {
 
     static ObjectNode of(String name, CollectionSettings settings, boolean isDirectory) {
         boolean isDefault = isDirectory || CardPlace.collection(name).isDefault();
-        ObjectNode json = Jmap.object()
+        ObjectNode json = JmapJson.object()
                 .put("id", id(name))
                 .put("name", text(settings, NAME).orElse(isDirectory ? "Directory" : isDefault ? "Contacts" : name))
                 .put("description", text(settings, DESCRIPTION).orElse(null))
@@ -120,7 +121,7 @@ final class AddressBookJson {
                 && (name.isBlank() || name.getBytes(UTF_8).length > NAME_BYTES_MAX)) {
             throw SetError.invalid("name", "a name has 1 to " + NAME_BYTES_MAX + " bytes");
         }
-        if (!StandardSet.same(before.path("description"), after.path("description"))) {
+        if (!JmapJson.same(before.path("description"), after.path("description"))) {
             var _ = StandardSet.text(wanted, "description", DESCRIPTION_CHARS_MAX);
         }
         SetError.checking("isSubscribed", () -> wanted.flag("isSubscribed", true));
@@ -130,7 +131,7 @@ final class AddressBookJson {
         SortedMap<String, String> properties = new TreeMap<>(settings.properties());
         Map.of("name", NAME, "description", DESCRIPTION, "sortOrder", ORDER, "isSubscribed", SUBSCRIBED)
                 .forEach((key, property) -> {
-                    if (!StandardSet.same(before.path(key), after.path(key))) {
+                    if (!JmapJson.same(before.path(key), after.path(key))) {
                         properties.compute(
                                 property.toString(),
                                 (_, _) -> after.hasNonNull(key)

@@ -7,13 +7,13 @@ import org.posthouse.calendars.CollectionSettings;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.TimeRange;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.contacts.ContactAccount.Book;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `AddressBook/set` (RFC 9610 section 2.3). The default address book is always the one that CardDAV lists first, so
 /// `onSuccessSetIsDefault` is ignored, as the RFC allows.
@@ -37,11 +37,11 @@ record AddressBookSet(JmapContacts contacts) implements JmapMethod {
             }
             String name = StoredItem.hash(seed).substring(0, 16);
             refuseSharing(wanted);
-            StandardSet.requireSame(Jmap.object(), wanted, AddressBookJson.SETTABLE);
+            StandardSet.requireSame(JmapJson.object(), wanted, AddressBookJson.SETTABLE);
             CollectionSettings none = CollectionSettings.defaults(CollectionId.Type.ADDRESS_BOOK);
-            ObjectNode stored = store(name, AddressBookJson.changed(none, Jmap.object(), wanted), batch);
+            ObjectNode stored = store(name, AddressBookJson.changed(none, JmapJson.object(), wanted), batch);
             return stored.remove(AddressBookJson.SETTABLE.stream()
-                    .filter(key -> wanted.has(key) && StandardSet.same(wanted.get(key), stored.get(key)))
+                    .filter(key -> wanted.has(key) && JmapJson.same(wanted.get(key), stored.get(key)))
                     .toList());
         }
 

@@ -12,10 +12,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.posthouse.calendars.CollectionChange;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.methods.SetAnswer;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
@@ -94,7 +94,7 @@ final class BatchedSet {
         List<Step> steps = new ArrayList<>();
         set.create().forEach((id, json) -> steps.add(new Step(Phase.CREATE, id, json)));
         set.update().forEach((id, json) -> steps.add(new Step(Phase.UPDATE, id, json)));
-        set.destroy().forEach(id -> steps.add(new Step(Phase.DESTROY, id, Jmap.object())));
+        set.destroy().forEach(id -> steps.add(new Step(Phase.DESTROY, id, JmapJson.object())));
         try {
             return once(set, steps, edits);
         } catch (StoreException e) {

@@ -12,13 +12,14 @@ import java.util.function.Predicate;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.InvalidItemException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.contacts.ContactAccount.Card;
 import org.posthouse.jmap.jscontact.CardEdit;
 import org.posthouse.jmap.jscontact.JsContact;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// Creates, changes and destroys cards.
 record CardEdits(Call call, ContactAccount account) implements BatchedSet.Edits {
@@ -72,7 +73,7 @@ record CardEdits(Call call, ContactAccount account) implements BatchedSet.Edits 
                 .toList();
         CardMedia.fromBlobs(call, account, shown, old.json(), wanted);
         StoredItem item = card.item();
-        if (!StandardSet.same(old.json(), wanted)) {
+        if (!JmapJson.same(old.json(), wanted)) {
             item = edited(old, patch.has("updated") ? wanted : wanted.put("updated", now()));
         }
         long oldBytes = card.places().stream()
@@ -175,7 +176,7 @@ record CardEdits(Call call, ContactAccount account) implements BatchedSet.Edits 
     private ObjectNode changedByServer(ObjectNode asked, Card card) {
         ObjectNode stored = account.json(card, new JsContact(card.item().text(), isUid(asked)));
         return stored.remove(stored.propertyStream()
-                .filter(each -> StandardSet.same(untyped(asked.path(each.getKey())), untyped(each.getValue())))
+                .filter(each -> JmapJson.same(untyped(asked.path(each.getKey())), untyped(each.getValue())))
                 .map(Map.Entry::getKey)
                 .toList());
     }

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.posthouse.calendars.ContactHistory;
-import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.index.AccountIndex;
 import org.posthouse.jmap.jscontact.JsContact;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// The cards of the accounts that were queried, in memory while there is room. An index is built at an account's first
 /// query, and from then on reads only what has changed.
@@ -79,7 +79,7 @@ final class CardIndexes {
 
         private void acquire() {
             try {
-                if (lock.tryLock(MailAccount.INDEX_WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (lock.tryLock(AccountIndex.WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
                     return;
                 }
             } catch (InterruptedException _) {

@@ -15,17 +15,15 @@ import java.util.regex.Pattern;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.jscontact.DataUri;
 import org.posthouse.jmap.jscontact.JsContact;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.mailstore.MailStore;
 
 /// Pictures and sounds, which are inside a vCard and blobs in JMAP (RFC 9610 section 3). A blob's id is `K`, a hash of
 /// its content, and the card's id.
-public final class CardMedia {
-    public static final String PREFIX = "K";
-
+final class CardMedia {
     private static final int HASH_CHARS = 16;
     /// In base64, more would not fit into a card.
     private static final int BYTES_MAX = StoredItem.BYTES_MAX / 4 * 3;
@@ -43,7 +41,7 @@ public final class CardMedia {
     private CardMedia() {}
 
     private static String blobId(String cardId, DataUri data) {
-        return PREFIX + StoredItem.hash(data.base64()).substring(0, HASH_CHARS) + cardId;
+        return BlobReader.OF_CARD + StoredItem.hash(data.base64()).substring(0, HASH_CHARS) + cardId;
     }
 
     private static Optional<DataUri> data(JsonNode media) {
@@ -58,7 +56,7 @@ public final class CardMedia {
     }
 
     static Optional<byte[]> read(ContactAccount account, String blobId) {
-        return account.card(blobId.substring(Math.min(blobId.length(), PREFIX.length() + HASH_CHARS)))
+        return account.card(blobId.substring(Math.min(blobId.length(), BlobReader.OF_CARD.length() + HASH_CHARS)))
                 .flatMap(card -> new JsContact(card.item().text(), _ -> false)
                         .json()
                         .path("media")

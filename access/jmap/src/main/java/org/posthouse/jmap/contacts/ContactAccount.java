@@ -17,10 +17,10 @@ import org.posthouse.calendars.StoredCollection;
 import org.posthouse.calendars.StoredItem;
 import org.posthouse.calendars.UserCollections;
 import org.posthouse.calendars.format.TimeRange;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.jscontact.JsContact;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// A user's address books, or their directory, during one call.
 final class ContactAccount {
@@ -166,7 +166,7 @@ final class ContactAccount {
 
     /// As a client sees it.
     ObjectNode json(Card card, JsContact contact) {
-        ObjectNode json = Jmap.object().put("id", card.id);
+        ObjectNode json = JmapJson.object().put("id", card.id);
         ObjectNode in = json.putObject("addressBookIds");
         card.places.forEach(place -> in.put(AddressBookJson.id(place.book()), true));
         json.setAll(contact.json().deepCopy());

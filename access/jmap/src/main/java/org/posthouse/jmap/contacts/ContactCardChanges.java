@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.calendars.ContactHistory;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// `ContactCard/changes` (RFC 9610 section 3.2). A move changes two paths with one id, and so is an update.
 record ContactCardChanges(JmapContacts contacts) implements JmapMethod {
@@ -28,7 +28,7 @@ record ContactCardChanges(JmapContacts contacts) implements JmapMethod {
         changed.keys()
                 .forEach(key -> existed.merge(
                         CardPlace.ofKey(key).id(), changed.existed().test(key), Boolean::logicalOr));
-        ObjectNode answer = account.own(Jmap.object())
+        ObjectNode answer = account.own(JmapJson.object())
                 .put("oldState", since)
                 .put("newState", changed.state())
                 .put("hasMoreChanges", changed.more());

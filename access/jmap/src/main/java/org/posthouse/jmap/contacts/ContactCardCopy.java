@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.methods.SetAnswer;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `ContactCard/copy` (RFC 9610 section 3.6). The only other account with cards is the directory.
 record ContactCardCopy(JmapContacts contacts) implements JmapMethod {
@@ -47,7 +47,7 @@ record ContactCardCopy(JmapContacts contacts) implements JmapMethod {
 
     private ContactAccount source(Call call, String id) {
         try {
-            return contacts.account(call, new Arguments(Jmap.object().put("accountId", id)));
+            return contacts.account(call, new Arguments(JmapJson.object().put("accountId", id)));
         } catch (MethodException e) {
             throw new MethodException(
                     call.accounts().exists(id) ? "fromAccountNotSupportedByMethod" : "fromAccountNotFound",

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.methods.StandardGet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `ContactCard/get` (RFC 9610 section 3.1). A card may have properties of any name, so none is unknown.
 record ContactCardGet(JmapContacts contacts) implements JmapMethod {
@@ -19,13 +19,13 @@ record ContactCardGet(JmapContacts contacts) implements JmapMethod {
         ContactAccount account = contacts.account(call, arguments.only("accountId", "ids", "properties"));
         Optional<Set<String>> properties = arguments.texts("properties").map(HashSet::new);
         properties.ifPresent(names -> names.add("id"));
-        ObjectNode answer = account.own(Jmap.object()).put("state", account.state());
+        ObjectNode answer = account.own(JmapJson.object()).put("state", account.state());
         ArrayNode list = answer.putArray("list");
         ArrayNode notFound = answer.putArray("notFound");
         for (String id : StandardGet.ids(
                 call,
                 arguments,
-                () -> StandardGet.limited(account.places()
+                () -> JmapLimits.ofGet(account.places()
                         .map(CardPlace::id)
                         .distinct()
                         .limit(JmapLimits.GET_OBJECTS_MAX + 1)

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.index.SearchTerms;
 import org.posthouse.jmap.jscontact.JsContact;
-import org.posthouse.jmap.methods.StandardQuery;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 
 /// `ContactCard/query` (RFC 9610 section 3.3). It also sorts by `name`, which is the full name.
 record ContactCardQuery(JmapContacts contacts) implements JmapMethod {
@@ -25,14 +26,14 @@ record ContactCardQuery(JmapContacts contacts) implements JmapMethod {
         ContactAccount account = contacts.account(call, StandardQuery.ofQuery(arguments));
         CardIndexes.Found found = run(call, account, arguments);
         return account.own(StandardQuery.answer(
-                        call, account.mail, arguments, found.state(), StandardQuery.Results.of(found.ids())))
+                        call, account.mail, arguments, found.state(), QueryTerms.Results.of(found.ids())))
                 .put("canCalculateChanges", !account.isDirectory);
     }
 
     static CardIndexes.Found run(Call call, ContactAccount account, Arguments arguments) {
         Map<String, String> books = new TreeMap<>();
         List<String> terms = new ArrayList<>();
-        Predicate<IndexedCard> filter = StandardQuery.filter(arguments, (name, condition) -> {
+        Predicate<IndexedCard> filter = QueryTerms.filter(arguments, (name, condition) -> {
             if (!name.equals("inAddressBook")) {
                 return condition(name, condition, terms);
             }
@@ -42,7 +43,7 @@ record ContactCardQuery(JmapContacts contacts) implements JmapMethod {
             books.put(condition.required(name), book);
             return card -> card.books.contains(book);
         });
-        Comparator<IndexedCard> order = StandardQuery.sort(arguments, (property, _) -> order(property))
+        Comparator<IndexedCard> order = QueryTerms.sort(arguments, (property, _) -> order(property))
                 .orElse((_, _) -> 0)
                 .thenComparing(card -> card.id);
         String query = arguments.json().get("filter") + " " + arguments.json().get("sort") + " " + books;
@@ -63,14 +64,14 @@ record ContactCardQuery(JmapContacts contacts) implements JmapMethod {
                     .toList();
             allTerms.addAll(terms);
             if (allTerms.size() > JmapLimits.FILTER_TERMS_MAX) {
-                throw StandardQuery.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
+                throw QueryTerms.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
             }
             return card -> terms.stream()
                     .allMatch(term ->
                             field < 0 ? card.contains(term) : card.text(field).contains(term));
         }
         if (!List.of("uid", "kind", "hasMember").contains(name)) {
-            throw StandardQuery.unsupportedFilter("cards have no condition " + name);
+            throw QueryTerms.unsupportedFilter("cards have no condition " + name);
         }
         String value = condition.required(name);
         return switch (name) {

@@ -2,10 +2,10 @@ package org.posthouse.jmap.contacts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `ContactCard/set` (RFC 9610 section 3.5).
 record ContactCardSet(JmapContacts contacts) implements JmapMethod {

@@ -11,23 +11,22 @@ import org.posthouse.calendars.ItemSource;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.jmap.Arguments;
+import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.wire.TrustedClock;
 
 /// The methods and the capability of RFC 9610, for one virtual server. Address books are in the personal account. The
 /// directory has an account of its own, so that a new colleague does not make clients load all contacts again.
-public final class JmapContacts {
-    public static final String CAPABILITY = "urn:ietf:params:jmap:contacts";
-
+public final class JmapContacts implements Jmap.Extension {
     /// The id of its account, and the name of its one address book.
     static final String DIRECTORY = "directory";
 
@@ -68,6 +67,7 @@ public final class JmapContacts {
                 Runtime.getRuntime().maxMemory() / 4);
     }
 
+    @Override
     public Map<String, JmapMethod> methods() {
         return Map.of(
                 "AddressBook/get", new AddressBookGet(this),
@@ -81,13 +81,19 @@ public final class JmapContacts {
                 "ContactCard/copy", new ContactCardCopy(this));
     }
 
+    @Override
+    public boolean describes(String capability) {
+        return capability.equals(Jmap.CONTACTS);
+    }
+
     /// Adds the capability and the directory's account.
+    @Override
     public void describe(ObjectNode session, String user) {
         if (!available.getAsBoolean()) {
             return;
         }
-        session.withObjectProperty("capabilities").putObject(CAPABILITY);
-        session.withObjectProperty("primaryAccounts").put(CAPABILITY, Ids.account(user));
+        session.withObjectProperty("capabilities").putObject(Jmap.CONTACTS);
+        session.withObjectProperty("primaryAccounts").put(Jmap.CONTACTS, Ids.account(user));
         ObjectNode accounts = session.withObjectProperty("accounts");
         offer(accounts.withObjectProperty(Ids.account(user)), true);
         if (listsPeople.getAsBoolean()) {
@@ -103,12 +109,12 @@ public final class JmapContacts {
     /// Section 1.4.1.
     private static void offer(ObjectNode account, boolean writable) {
         account.withObjectProperty("accountCapabilities")
-                .putObject(CAPABILITY)
+                .putObject(Jmap.CONTACTS)
                 .put("maxAddressBooksPerCard", 1)
                 .put("mayCreateAddressBook", writable);
     }
 
-    /// For push, by type.
+    @Override
     public Map<String, String> states(MailAccount mail) {
         if (!mail.personal() || !available.getAsBoolean()) {
             return Map.of();
@@ -117,9 +123,10 @@ public final class JmapContacts {
         return Map.of("AddressBook", AddressBookJson.state(account), "ContactCard", account.state());
     }
 
-    /// A picture or sound inside a card. The caller confirms.
+    /// Opens a picture or sound inside a card.
+    @Override
     public Optional<MailStore.Body> blob(MailAccount mail, String blobId) {
-        return mail.personal()
+        return mail.personal() && blobId.startsWith(BlobReader.OF_CARD)
                 ? CardMedia.read(new ContactAccount(this, mail, false), blobId).map(MimeMessage::body)
                 : Optional.empty();
     }
@@ -139,6 +146,6 @@ public final class JmapContacts {
                     call.accounts().local(Ids.account(call.caller().user())).orElseThrow();
             return new ContactAccount(this, own, true);
         }
-        return new ContactAccount(this, Writing.personal(call, arguments), false);
+        return new ContactAccount(this, call.personal(arguments), false);
     }
 }

@@ -1,18 +1,27 @@
 package org.posthouse.jmap.index;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.MailboxTree;
-import org.posthouse.jmap.methods.StandardGet;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapLimits;
 
 /// An account's messages by email and thread, in one state: on disk ([DiskIndex]) or in memory ([EmailIndex]). Valid
 /// only within [MailAccount#read].
 public sealed interface AccountIndex permits DiskIndex, EmailIndex {
+    /// How long a request waits for an index that is busy or behind.
+    Duration WAIT_MAX = Duration.ofSeconds(60);
+
+    /// Reads something from an index.
+    interface Reading<I extends AccountIndex, T> {
+        T from(I index) throws IOException;
+    }
+
     MailboxTree tree();
 
     /// How far it has come.
@@ -45,7 +54,7 @@ public sealed interface AccountIndex permits DiskIndex, EmailIndex {
     ///
     /// @throws MethodException `requestTooLarge`
     default Collection<String> allIds(Function<IndexedEmail, String> id) {
-        return StandardGet.limited(
+        return JmapLimits.ofGet(
                 emails().stream().filter(IndexedEmail::shown).map(id).collect(Collectors.toCollection(TreeSet::new)));
     }
 

@@ -2,11 +2,11 @@ package org.posthouse.jmap.index;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MailboxTree;
-import org.posthouse.jmap.MethodException;
+import java.util.function.Supplier;
 import org.posthouse.jmap.index.DiskIndex.Catalog;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.derived.AccountIndexer.Step;
 import org.posthouse.mailstore.derived.AccountRows;
 import org.posthouse.wire.Computing;
@@ -16,15 +16,21 @@ public final class DiskAccount {
     /// How often the mailboxes may change between listing and indexing them.
     private static final int ATTEMPTS_MAX = 4;
 
-    private final MailAccount account;
     private final MailStore store;
+    private final String owner;
+    private final boolean personal;
+    private final Supplier<MailboxTree> trees;
     private Catalog catalog; // null unless the index was complete when it was last read
     private boolean current;
     private boolean unusable;
 
-    public DiskAccount(MailAccount account) {
-        this.account = account;
-        this.store = account.store();
+    /// @param personal whether the reader is the owner
+    /// @param trees reads the account's mailboxes anew
+    public DiskAccount(MailStore store, String owner, boolean personal, Supplier<MailboxTree> trees) {
+        this.store = store;
+        this.owner = owner;
+        this.personal = personal;
+        this.trees = trees;
     }
 
     /// The next read looks at the store again.
@@ -38,13 +44,13 @@ public final class DiskAccount {
     }
 
     /// Empty if the index in memory has to answer.
-    public <T> Optional<T> read(MailAccount.Reading<AccountIndex, T> reading) throws IOException {
-        if (unusable || account.communal() || !store.accountRows().available()) {
+    public <T> Optional<T> read(AccountIndex.Reading<AccountIndex, T> reading) throws IOException {
+        if (unusable || Mailbox.communal(owner) || !store.accountRows().available()) {
             return Optional.empty();
         }
         try {
             for (int attempt = 0; attempt < ATTEMPTS_MAX && !unusable; attempt++) {
-                MailboxTree tree = current ? catalog.tree() : account.readTree();
+                MailboxTree tree = current ? catalog.tree() : trees.get();
                 Optional<T> result = readIfCurrent(tree, reading);
                 if (result.isEmpty()) {
                     unusable = !catchUp();
@@ -61,19 +67,19 @@ public final class DiskAccount {
         }
     }
 
-    private <T> Optional<T> readIfCurrent(MailboxTree tree, MailAccount.Reading<AccountIndex, T> reading)
+    private <T> Optional<T> readIfCurrent(MailboxTree tree, AccountIndex.Reading<AccountIndex, T> reading)
             throws IOException {
         return store.accountRows()
                 .read(
-                        account.owner(),
+                        owner,
                         snapshot -> isCurrent(snapshot, tree)
-                                ? Optional.of(reading.from(new DiskIndex(account, snapshot, catalog)))
+                                ? Optional.of(reading.from(new DiskIndex(store, owner, snapshot, catalog)))
                                 : Optional.empty());
     }
 
     private boolean isCurrent(AccountRows.Snapshot snapshot, MailboxTree tree) {
         if (!current || !catalog.header().equals(DiskRows.Header.decode(snapshot.header()))) {
-            catalog = Catalog.read(snapshot, tree, IdCollisions.recorded(store, account.owner()), account.personal())
+            catalog = Catalog.read(snapshot, tree, IdCollisions.recorded(store, owner), personal)
                     .orElse(null);
             current = catalog != null && catalog.current();
         }
@@ -83,8 +89,8 @@ public final class DiskAccount {
     /// @return false if it is blocked
     private boolean catchUp() throws IOException {
         long begun = System.nanoTime();
-        while (System.nanoTime() - begun < MailAccount.INDEX_WAIT_MAX.toNanos()) {
-            Step step = DiskUpdate.step(store, account.owner(), DiskUpdate.MESSAGES_MAX);
+        while (System.nanoTime() - begun < AccountIndex.WAIT_MAX.toNanos()) {
+            Step step = DiskUpdate.step(store, owner, DiskUpdate.MESSAGES_MAX);
             if (step != Step.MORE) {
                 return step == Step.DONE;
             }

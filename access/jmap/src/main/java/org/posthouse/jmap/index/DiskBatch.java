@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.index.DiskRows.Copy;
 import org.posthouse.jmap.index.DiskRows.EmailRow;
 import org.posthouse.jmap.index.DiskRows.Listed;
 import org.posthouse.jmap.index.DiskRows.Member;
 import org.posthouse.jmap.index.DiskRows.ThreadRow;
 import org.posthouse.jmap.index.IndexedMailbox.Gone;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mailstore.derived.AccountRows;
 
 /// Changes to an account's index on disk that are written together. Keeps all tables and counts consistent.

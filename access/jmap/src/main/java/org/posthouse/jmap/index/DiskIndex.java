@@ -12,15 +12,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.JmapMailbox;
-import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MailboxTree;
 import org.posthouse.jmap.index.DiskRows.EmailRow;
 import org.posthouse.jmap.index.DiskRows.Header;
 import org.posthouse.jmap.index.IndexedEmail.Row;
 import org.posthouse.jmap.index.IndexedMailbox.Gone;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.derived.AccountRows;
 import org.posthouse.mailstore.views.MailboxView;
@@ -33,7 +31,8 @@ public final class DiskIndex implements AccountIndex {
 
     private static final int SCANNED_MAX = 100_000;
 
-    private final MailAccount account;
+    private final MailStore store;
+    private final String owner;
     private final AccountRows.Snapshot snapshot;
     private final Catalog catalog;
     private final Map<Long, IndexedEmail> emails = new HashMap<>();
@@ -102,8 +101,9 @@ public final class DiskIndex implements AccountIndex {
     }
 
     /// @param catalog of this snapshot, and current
-    DiskIndex(MailAccount account, AccountRows.Snapshot snapshot, Catalog catalog) {
-        this.account = account;
+    DiskIndex(MailStore store, String owner, AccountRows.Snapshot snapshot, Catalog catalog) {
+        this.store = store;
+        this.owner = owner;
         this.snapshot = snapshot;
         this.catalog = catalog;
     }
@@ -129,8 +129,8 @@ public final class DiskIndex implements AccountIndex {
         if (present != null && present.key().equals(key)) {
             return present.mailbox().id();
         }
-        ObjectNumbers numbers = account.store().numbers();
-        return numbers.mailboxId(numbers.shownAs(account.owner(), key.id()));
+        ObjectNumbers numbers = store.numbers();
+        return numbers.mailboxId(numbers.shownAs(owner, key.id()));
     }
 
     @Override
@@ -148,7 +148,7 @@ public final class DiskIndex implements AccountIndex {
     /// The stored counts take an email as read if any copy is, also one that this reader cannot see.
     private MailboxCounts recounted(IndexedMailbox mailbox, MailboxCounts stored) {
         Set<IndexedEmail> unread = new HashSet<>();
-        MailboxView view = account.store().view(mailbox.id());
+        MailboxView view = store.view(mailbox.id());
         for (int i = 0; i < view.size(); i++) {
             if (!view.flags(i).has(Flags.SEEN)) {
                 Optional.ofNullable(snapshot.get(DiskKeys.uid(mailbox.id(), view.uid(i))))

@@ -11,11 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.index.IndexedEmail.Row;
 import org.posthouse.jmap.index.IndexedMailbox.Gone;
-import org.posthouse.jmap.methods.StandardChanges;
+import org.posthouse.jmap.protocol.ChangeKind;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.index.MessageRow;
 
@@ -154,8 +154,8 @@ public final class EmailHistory {
     }
 
     /// By id.
-    public SortedMap<String, StandardChanges.Kind> ofEmails() {
-        SortedMap<String, StandardChanges.Kind> changes = new TreeMap<>();
+    public SortedMap<String, ChangeKind> ofEmails() {
+        SortedMap<String, ChangeKind> changes = new TreeMap<>();
         for (long email : emails()) {
             kind(List.of(email)).ifPresent(kind -> changes.put(Ids.email(email), kind));
         }
@@ -163,7 +163,7 @@ public final class EmailHistory {
     }
 
     /// By id: those that an email has come to or has left.
-    public SortedMap<String, StandardChanges.Kind> ofThreads() {
+    public SortedMap<String, ChangeKind> ofThreads() {
         Map<Long, List<Long>> threads = new HashMap<>();
         touched.forEach((number, email) -> {
             if (!surelyWas(number) || !is(number)) {
@@ -172,7 +172,7 @@ public final class EmailHistory {
         });
         touched.forEach((number, email) ->
                 threads.getOrDefault(email.thread, new ArrayList<>()).add(number));
-        SortedMap<String, StandardChanges.Kind> changes = new TreeMap<>();
+        SortedMap<String, ChangeKind> changes = new TreeMap<>();
         threads.forEach((thread, emails) -> {
             index.thread(thread).forEach(email -> emails.add(email.number));
             kind(emails).ifPresent(kind -> changes.put(Ids.thread(thread), kind));
@@ -181,13 +181,11 @@ public final class EmailHistory {
     }
 
     /// Of something that exists as long as any of these emails does.
-    private Optional<StandardChanges.Kind> kind(List<Long> emails) {
+    private Optional<ChangeKind> kind(List<Long> emails) {
         if (emails.stream().anyMatch(this::is)) {
             boolean known = emails.stream().anyMatch(this::surelyWas);
-            return Optional.of(known ? StandardChanges.Kind.UPDATED : StandardChanges.Kind.CREATED);
+            return Optional.of(known ? ChangeKind.UPDATED : ChangeKind.CREATED);
         }
-        return emails.stream().anyMatch(this::mayHaveBeen)
-                ? Optional.of(StandardChanges.Kind.DESTROYED)
-                : Optional.empty();
+        return emails.stream().anyMatch(this::mayHaveBeen) ? Optional.of(ChangeKind.DESTROYED) : Optional.empty();
     }
 }

@@ -4,10 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapMailbox;
-import org.posthouse.jmap.MailboxTree;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// The indexes of all virtual servers of a process, which share its heap. The least recently used go first.
 public final class EmailIndexes {
@@ -23,8 +20,8 @@ public final class EmailIndexes {
     private final Map<Name, Kept> kept = new LinkedHashMap<>(16, 0.75f, true); // under lock
     private long messages; // under lock
 
-    /// Whose index.
-    public record Name(Jmap server, String user, String accountId) {}
+    /// Names an index by the engine that keeps it, its reader and its account.
+    public record Name(Object server, String user, String accountId) {}
 
     private record Kept(EmailIndex index, long messages) {}
 
@@ -83,7 +80,7 @@ public final class EmailIndexes {
     }
 
     /// Lets go of those of one virtual server.
-    public void drop(Jmap server) {
+    public void drop(Object server) {
         lock.lock();
         try {
             kept.keySet().removeIf(name -> name.server == server);

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.imap.fetch.Summarized;
-import org.posthouse.jmap.Arguments;
-import org.posthouse.jmap.methods.StandardQuery;
 import org.posthouse.jmap.mime.HeaderProperty;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.QueryTerms;
 import org.posthouse.mail.BaseSubject;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.MailDate;
@@ -40,7 +40,7 @@ public final class EmailOrder {
 
     EmailOrder(EmailSelection selection, Arguments arguments) {
         this.selection = selection;
-        this.comparator = StandardQuery.sort(arguments, this::by)
+        this.comparator = QueryTerms.sort(arguments, this::by)
                 .orElse(OLDEST_FIRST.reversed())
                 .thenComparingLong(email -> email.number);
     }

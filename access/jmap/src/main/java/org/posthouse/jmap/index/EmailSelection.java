@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.fulltext.Needle;
@@ -19,17 +20,14 @@ import org.posthouse.fulltext.SoughtText;
 import org.posthouse.fulltext.Where;
 import org.posthouse.imap.fetch.Summarized;
 import org.posthouse.imap.search.RemoteText;
-import org.posthouse.jmap.Arguments;
-import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
-import org.posthouse.jmap.JmapMailbox;
-import org.posthouse.jmap.Keywords;
-import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.methods.StandardQuery;
-import org.posthouse.jmap.mime.EmailJson;
+import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.Keywords;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.QueryTerms;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -45,7 +43,7 @@ public final class EmailSelection {
     final EmailOrder order;
     public final boolean collapses;
 
-    private final Call call;
+    private final Scope scope;
     private final MailStore store;
     private final Optional<FullText> texts;
     private final Arguments arguments;
@@ -59,20 +57,25 @@ public final class EmailSelection {
     private long summarizedBody;
     private Summarized summarized;
 
+    /// What a selection needs of its request.
+    ///
+    /// @param createdIds resolves `#creationId`
+    /// @param others the way to mailboxes on other virtual servers
+    public record Scope(MailStore store, UnaryOperator<String> createdIds, Optional<ClusterStores> others) {}
+
     interface Reading<T> {
         T from(Summarized message) throws IOException;
     }
 
-    public EmailSelection(
-            Call call, MailAccount account, EmailIndex index, Optional<FullText> texts, Arguments arguments) {
-        this.call = call;
-        this.store = account.store();
+    public EmailSelection(Scope scope, EmailIndex index, Optional<FullText> texts, Arguments arguments) {
+        this.scope = scope;
+        this.store = scope.store();
         this.index = index;
         this.texts = texts;
         this.arguments = arguments;
         this.collapses = arguments.flag("collapseThreads", false);
         this.byThread = collapses;
-        this.filter = StandardQuery.filter(arguments, this::condition);
+        this.filter = QueryTerms.filter(arguments, this::condition);
         this.order = new EmailOrder(this, arguments);
     }
 
@@ -99,7 +102,7 @@ public final class EmailSelection {
 
     /// The arguments of all emails in the same order.
     public Arguments unfiltered() {
-        return new Arguments(Jmap.object().set("sort", arguments.json().get("sort")));
+        return new Arguments(JmapJson.object().set("sort", arguments.json().get("sort")));
     }
 
     private Predicate<IndexedEmail> condition(String name, Arguments given) {
@@ -120,14 +123,14 @@ public final class EmailSelection {
             case "body" -> text(given.required(name), List.of(), true);
             case "from", "to", "cc", "bcc", "subject" -> text(given.required(name), List.of(name), false);
             case "header" -> header(given.texts(name).orElseThrow());
-            default -> throw StandardQuery.unsupportedFilter("emails have no condition " + name);
+            default -> throw QueryTerms.unsupportedFilter("emails have no condition " + name);
         };
     }
 
     private Predicate<IndexedEmail> in(List<String> ids, boolean named) {
         Set<Long> numbers = new HashSet<>();
         for (String id : ids) {
-            JmapMailbox mailbox = index.tree().byId().get(call.resolve(id));
+            JmapMailbox mailbox = index.tree().byId().get(scope.createdIds().apply(id));
             if (mailbox != null) {
                 numbers.add(mailbox.number());
                 mailboxesNamed.add(mailbox.key());
@@ -168,7 +171,7 @@ public final class EmailSelection {
         reads = true;
         return email -> {
             if (email.hasAttachment == null) {
-                email.hasAttachment = read(email, EmailJson::hasAttachment, false);
+                email.hasAttachment = read(email, MimeMessage::summaryHasAttachment, false);
             }
             return email.hasAttachment == wanted;
         };
@@ -194,7 +197,7 @@ public final class EmailSelection {
     private Predicate<IndexedEmail> term(String term, List<String> fields, boolean body) {
         reads = true;
         if (++terms > JmapLimits.FILTER_TERMS_MAX) {
-            throw StandardQuery.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
+            throw QueryTerms.unsupportedFilter("more than " + JmapLimits.FILTER_TERMS_MAX + " words");
         }
         Needle needle = new Needle(term);
         SoughtText sought = new SoughtText(needle, texts, () -> {});
@@ -225,8 +228,7 @@ public final class EmailSelection {
 
     /// The UIDs of the messages that have a text anywhere, as another virtual server's index finds them.
     private Set<Long> remoteMatches(IndexedMailbox mailbox, Needle needle) {
-        RemoteText text =
-                new RemoteText(call.accounts().cluster().others().orElseThrow(), mailbox.id(), needle, Where.TEXT);
+        RemoteText text = new RemoteText(scope.others().orElseThrow(), mailbox.id(), needle, Where.TEXT);
         Set<Long> uids = new HashSet<>();
         for (IndexedEmail.Row row : mailbox.rows) {
             requireTime();
@@ -239,7 +241,7 @@ public final class EmailSelection {
 
     private void requireTime() {
         if (System.nanoTime() - deadlineNanos > 0) {
-            throw StandardQuery.unsupportedFilter("this query takes more than " + JmapLimits.QUERY_TIME_MAX.toSeconds()
+            throw QueryTerms.unsupportedFilter("this query takes more than " + JmapLimits.QUERY_TIME_MAX.toSeconds()
                     + " s; narrow it, or try later");
         }
     }

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.index.MessageRow;
 

@@ -9,15 +9,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.posthouse.jmap.Arguments;
-import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.JmapMailbox;
-import org.posthouse.jmap.methods.StandardQuery;
+import java.util.function.UnaryOperator;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.QueryTerms;
 
 /// The results of the query that a [DiskIndex] can answer: one mailbox, newest first. Reads only the parts of the list
 /// that are asked for.
-public final class MailboxListing implements StandardQuery.Results {
+public final class MailboxListing implements QueryTerms.Results {
     private static final int READ_AHEAD = 32;
 
     public final boolean collapses;
@@ -47,13 +46,13 @@ public final class MailboxListing implements StandardQuery.Results {
     }
 
     /// @throws DiskIndex.NeedsWholeAccount for any other query, also an invalid one
-    public static MailboxListing of(Call call, DiskIndex index, Arguments arguments) {
+    public static MailboxListing of(UnaryOperator<String> createdIds, DiskIndex index, Arguments arguments) {
         boolean collapses = arguments.flag("collapseThreads", false);
         Optional<String> id = onlyMailbox(arguments.json().path("filter"));
         if (id.isEmpty() || !newestFirst(arguments.list("sort").orElse(List.of()))) {
             throw new DiskIndex.NeedsWholeAccount();
         }
-        JmapMailbox found = index.tree().byId().get(call.resolve(id.get()));
+        JmapMailbox found = index.tree().byId().get(createdIds.apply(id.get()));
         return new MailboxListing(index, found == null ? new ModSeqs.Key(0, 0) : found.key(), collapses);
     }
 
@@ -77,7 +76,7 @@ public final class MailboxListing implements StandardQuery.Results {
         }
         Arguments comparator = Arguments.of(sort.getFirst(), "a comparator");
         return comparator.required("property").equals("receivedAt")
-                && comparator.text("collation").orElse(StandardQuery.COLLATION).equals(StandardQuery.COLLATION)
+                && comparator.text("collation").orElse(QueryTerms.COLLATION).equals(QueryTerms.COLLATION)
                 && !comparator.flag("isAscending", true);
     }
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.MethodException;
 
 /// How far each mailbox of an account has come: what a state string says. Mod-sequences are replicated, so it means
 /// the same on every owner. A recovery or a restore may give them again; it also raises the generation.

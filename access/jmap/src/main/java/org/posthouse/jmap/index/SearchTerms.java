@@ -2,7 +2,7 @@ package org.posthouse.jmap.index;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.posthouse.jmap.methods.StandardQuery;
+import org.posthouse.jmap.protocol.QueryTerms;
 
 /// What a user typed into a text condition (RFC 8621 section 4.4.1): words and quoted phrases, all of which have to
 /// be found. Each is found inside longer words too, so that a search can run while it is typed.
@@ -13,7 +13,7 @@ public final class SearchTerms {
 
     public static List<String> of(String text) {
         if (text.length() > CHARS_MAX) {
-            throw StandardQuery.unsupportedFilter("a text to look for has " + CHARS_MAX + " characters at most");
+            throw QueryTerms.unsupportedFilter("a text to look for has " + CHARS_MAX + " characters at most");
         }
         List<String> terms = new ArrayList<>();
         StringBuilder term = new StringBuilder();

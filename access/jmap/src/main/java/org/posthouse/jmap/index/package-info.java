@@ -1,2 +1,2 @@
-/// An account's emails by id, thread and date, on disk or in memory.
+/// An account's mailboxes, and its emails by id, thread and date, on disk or in memory.
 package org.posthouse.jmap.index;

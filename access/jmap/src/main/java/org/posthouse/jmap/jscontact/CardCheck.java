@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 
 /// Checks what the conversion relies on, in a client's change or in JSPROP; [CardSchema] has the rest of RFC 9553.
 /// Unknown properties are kept (section 1.7.4).
@@ -40,13 +39,13 @@ public final class CardCheck {
     /// @throws SetError `invalidProperties`
     static void check(JsonNode before, JsonNode card) {
         for (var each : card.properties()) {
-            if (!StandardSet.same(before.path(each.getKey()), each.getValue())) {
+            if (!JmapJson.same(before.path(each.getKey()), each.getValue())) {
                 property(each.getKey(), each.getValue());
             }
         }
         for (EntryKind kind : EntryKind.MAPS) {
             for (var each : card.at(kind.map()).properties()) {
-                if (!StandardSet.same(before.at(kind.map()).path(each.getKey()), each.getValue())) {
+                if (!JmapJson.same(before.at(kind.map()).path(each.getKey()), each.getValue())) {
                     String path = kind.map().substring(1) + "/" + each.getKey();
                     require(JsContact.ID.matcher(each.getKey()).matches(), path, "must have an id as its key");
                     entry(kind, path, each.getValue());
@@ -71,7 +70,7 @@ public final class CardCheck {
             case "kind" -> require(CardSchema.allows(CardSchema.KINDS, value.asText()), name, "is not a kind of card");
             case "created", "updated" ->
                 require(
-                        CardDates.valid(Jmap.object().set("utc", value)),
+                        CardDates.valid(JmapJson.object().set("utc", value)),
                         name,
                         "must be a date such as 2026-10-30T06:12:00Z");
             case "members", "keywords" -> set(name, value);

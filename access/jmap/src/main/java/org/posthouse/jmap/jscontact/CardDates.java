@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.protocol.JmapJson;
 
 /// Dates, which may lack their year, and timestamps (RFC 6350 section 4.3; RFC 9553 section 2.8.1).
 final class CardDates {
@@ -69,13 +69,13 @@ final class CardDates {
     static Optional<ObjectNode> read(VProperty property) {
         Optional<String> utc = utc(property.value());
         if (utc.isPresent()) {
-            return Optional.of(Jmap.object().put("@type", "Timestamp").put("utc", utc.get()));
+            return Optional.of(JmapJson.object().put("@type", "Timestamp").put("utc", utc.get()));
         }
         Matcher parts = DATE.matcher(property.value().strip());
         if (!parts.matches()) {
             return Optional.empty();
         }
-        ObjectNode date = Jmap.object();
+        ObjectNode date = JmapJson.object();
         List<String> names = List.of("year", "month", "day");
         for (int at = 0; at < names.size(); at++) {
             String digits = parts.group(at + 1);

@@ -1,6 +1,6 @@
 package org.posthouse.jmap.jscontact;
 
-import static org.posthouse.jmap.methods.StandardSet.same;
+import static org.posthouse.jmap.protocol.JmapJson.same;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.calendars.format.VComponent;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.protocol.SetError;
 
 /// Makes a vCard say what a client has made of its JSON. Lines whose JSON is the same stay as they were written, and
 /// a changed line keeps its place, its group and the parameters that the change is not about.

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.protocol.JmapJson;
 
 /// Converts between a property and an entry of an [EntryKind].
 final class CardEntries {
@@ -52,7 +52,7 @@ final class CardEntries {
 
     /// Empty if the value is blank or cannot be converted.
     static Optional<ObjectNode> read(EntryKind kind, VProperty property) {
-        ObjectNode entry = Jmap.object();
+        ObjectNode entry = JmapJson.object();
         List<String> types = CardSyntax.types(property);
         readValue(kind, property, types, entry);
         boolean hasValue = !entry.isEmpty();

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.JmapJson;
 
 /// Holds what a client has changed to the object types of RFC 9553. What a vCard already said is never refused.
 final class CardSchema {
@@ -102,7 +102,7 @@ final class CardSchema {
                 || VENDOR.matcher(value).matches();
     }
 
-    /// @throws org.posthouse.jmap.SetError `invalidProperties`
+    /// @throws org.posthouse.jmap.protocol.SetError `invalidProperties`
     static void check(JsonNode before, JsonNode card) {
         TYPES.get("Card").forEach((name, type) -> value(type, name, before.path(name), card.path(name)));
         card.path("localizations").properties().stream()
@@ -112,7 +112,7 @@ final class CardSchema {
     }
 
     private static void value(String type, String path, JsonNode before, JsonNode value) {
-        if (value.isMissingNode() || StandardSet.same(before, value)) {
+        if (value.isMissingNode() || JmapJson.same(before, value)) {
             return;
         }
         String inner = type.substring(1);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.protocol.JmapJson;
 
 /// The fields of N and ADR, with those that RFC 9554 adds, and their order in JSCOMPS (RFC 9555 section 3.3.1).
 enum ComponentLayout {
@@ -91,7 +91,7 @@ enum ComponentLayout {
     /// An order that does not fit is ignored: a program has changed the value and kept the parameter.
     private static void order(String written, Map<String, ObjectNode> byPosition, ObjectNode into) {
         List<String> entries = CardSyntax.split(written, ';');
-        ArrayNode ordered = Jmap.array();
+        ArrayNode ordered = JmapJson.array();
         for (String entry : entries.subList(1, entries.size())) {
             ObjectNode next = entry.startsWith("s,")
                     ? component("separator", CardSyntax.unescape(entry.substring(2)))
@@ -116,7 +116,7 @@ enum ComponentLayout {
     }
 
     private static ObjectNode component(String kind, String value) {
-        return Jmap.object().put("kind", kind).put("value", value);
+        return JmapJson.object().put("kind", kind).put("value", value);
     }
 
     /// @param parameters takes JSCOMPS and SORT-AS
@@ -182,7 +182,7 @@ enum ComponentLayout {
     }
 
     boolean sameFields(JsonNode components, JsonNode others) {
-        return write(Jmap.object().set("components", components), new HashMap<>())
-                .equals(write(Jmap.object().set("components", others), new HashMap<>()));
+        return write(JmapJson.object().set("components", components), new HashMap<>())
+                .equals(write(JmapJson.object().set("components", others), new HashMap<>()));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.JmapJson;
 
 /// A vCard parameter that becomes a property of an entry (RFC 9555 section 2.3).
 ///
@@ -83,7 +83,7 @@ record EntryParameter(String name, String pointer, Set<String> maps) {
         } else if (name.equals("LEVEL") && kind.kind().equals("expertise") && LEVELS.contains(text)) {
             text = EXPERTISE_LEVELS.get(LEVELS.indexOf(text));
         }
-        if (value(text).filter(read -> StandardSet.same(read, value)).isPresent() && !value.isMissingNode()) {
+        if (value(text).filter(read -> JmapJson.same(read, value)).isPresent() && !value.isMissingNode()) {
             parameters.put(name, CardSyntax.quote(text));
         }
     }

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.posthouse.calendars.format.ContactCards;
 import org.posthouse.calendars.format.VProperty;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 
 /// A vCard read as JSContact, and the lines that each part came from.
 public final class JsContact {
@@ -70,7 +70,7 @@ public final class JsContact {
     final Predicate<String> isUid;
 
     private final ObjectNode json =
-            Jmap.object().put("@type", "Card").put("version", "1.0").put("kind", "individual");
+            JmapJson.object().put("@type", "Card").put("version", "1.0").put("kind", "individual");
     private final Set<String> labelled = new HashSet<>();
 
     /// @param text a checked card
@@ -292,7 +292,7 @@ public final class JsContact {
 
     /// RFC 7095 section 5.
     private static ArrayNode jCard(VProperty line) {
-        ArrayNode property = Jmap.array().add(line.name().toLowerCase(Locale.ROOT));
+        ArrayNode property = JmapJson.array().add(line.name().toLowerCase(Locale.ROOT));
         ObjectNode parameters = property.addObject();
         if (!line.group().isEmpty()) {
             parameters.put("group", line.group());

@@ -3,14 +3,15 @@ package org.posthouse.jmap.methods;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Set;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.WriteBudget;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mailstore.StoreException;
 
 /// `Blob/copy` (RFC 8620 section 6.3). The copy is an upload.
@@ -22,7 +23,7 @@ public record BlobCopy(Blobs blobs) implements JmapMethod {
         String from = EmailCopy.from(call, arguments);
         Set<String> ids = StandardSet.ids(arguments, "blobIds");
         return call.journal().once(call, _ -> {
-            ObjectNode answer = Jmap.object()
+            ObjectNode answer = JmapJson.object()
                     .put("fromAccountId", from)
                     .put("accountId", to)
                     .putNull("copied")

@@ -17,14 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.standard.StandardGet;
 import org.posthouse.mail.Hashing;
 import org.posthouse.mailstore.MailStore;
 
@@ -70,7 +71,7 @@ public record BlobGet(Blobs blobs) implements JmapMethod {
             String id, MailStore.Body body, long offset, Optional<Long> length, Set<String> wanted) throws IOException {
         long from = Math.min(offset, body.length());
         long count = Math.min(length.orElse(Long.MAX_VALUE), body.length() - from);
-        ObjectNode json = Jmap.object().put("id", id).put("size", body.length());
+        ObjectNode json = JmapJson.object().put("id", id).put("size", body.length());
         if (offset + length.orElse(0L) > body.length()) {
             json.put("isTruncated", true);
         }

@@ -5,15 +5,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Email;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `Blob/lookup` (RFC 9404 section 4.3). Nothing refers to an upload: an email has its own copy of the bytes.
 public record BlobLookup(Blobs blobs) implements JmapMethod {
@@ -28,7 +30,7 @@ public record BlobLookup(Blobs blobs) implements JmapMethod {
             throw new MethodException(
                     "unknownDataType", "the types are " + TYPES + ", with " + Jmap.MAIL + " in using");
         }
-        ObjectNode answer = Jmap.object().put("accountId", account.id());
+        ObjectNode answer = JmapJson.object().put("accountId", account.id());
         List.of("list", "notFound").forEach(answer::putArray);
         try (BlobReader reader = blobs.reader(call, account)) {
             for (String id : StandardGet.ids(call, arguments, () -> {

@@ -11,15 +11,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.WriteBudget;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mail.NewPart;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -34,8 +36,10 @@ public record BlobUpload(Blobs blobs) implements JmapMethod {
         String accountId = call.accountId(arguments.only("accountId", "create"));
         Map<String, ObjectNode> create = StandardSet.objects(arguments, "create");
         return call.journal().once(call, _ -> {
-            SetAnswer answer = new SetAnswer(
-                    Jmap.object().put("accountId", accountId).putNull("created").putNull("notCreated"));
+            SetAnswer answer = new SetAnswer(JmapJson.object()
+                    .put("accountId", accountId)
+                    .putNull("created")
+                    .putNull("notCreated"));
             WriteBudget budget = new WriteBudget();
             for (Map.Entry<String, ObjectNode> each : create.entrySet()) {
                 try (BlobReader reader = blobs.reader(call, accountId)) {
@@ -46,7 +50,7 @@ public record BlobUpload(Blobs blobs) implements JmapMethod {
                     call.created(each.getKey(), blob.blobId());
                     answer.created(
                             each.getKey(),
-                            Jmap.object()
+                            JmapJson.object()
                                     .put("id", blob.blobId())
                                     .put("type", type.orElse(null))
                                     .put("size", blob.size()));

@@ -10,19 +10,21 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.Journal;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MailboxAssignment;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
 import org.posthouse.jmap.mime.MessageSurvey;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mail.NewPart;
 
 /// `Email/copy` (RFC 8621 section 4.7). It runs where the target is served, and reaches the source by
@@ -83,7 +85,7 @@ public final class EmailCopy implements JmapMethod {
                 return EmailSet.end(to, plan.answer()).put("fromAccountId", from);
             });
         }
-        ObjectNode removal = Jmap.object().put("accountId", from).put("ifInState", destroyIfInState.orElse(null));
+        ObjectNode removal = JmapJson.object().put("accountId", from).put("ifInState", destroyIfInState.orElse(null));
         response.path("created").properties().forEach(each -> removal.withArrayProperty("destroy")
                 .add(create.get(each.getKey()).get("id")));
         if (destroy && removal.has("destroy")) {
@@ -116,7 +118,7 @@ public final class EmailCopy implements JmapMethod {
         ///
         /// @return the state of the source
         String load() {
-            ObjectNode get = Jmap.object().put("accountId", from);
+            ObjectNode get = JmapJson.object().put("accountId", from);
             get.putArray("properties").add("keywords").add("receivedAt");
             ArrayNode ids = get.putArray("ids");
             create.stream()

@@ -14,16 +14,18 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapMailbox;
-import org.posthouse.jmap.Keywords;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MailboxAssignment;
-import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.NumberedActions;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.mime.EmailJson;
+import org.posthouse.jmap.email.EmailJson;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.Keywords;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
@@ -166,7 +168,7 @@ final class EmailEdits {
 
     /// Keywords have no case, and mailboxes may be named by their creation.
     private ObjectNode spelled(ObjectNode patch) {
-        ObjectNode spelled = Jmap.object();
+        ObjectNode spelled = JmapJson.object();
         patch.properties().forEach(each -> {
             String[] path = each.getKey().split("/", 2);
             String member = path.length < 2

@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.email.EmailJson;
+import org.posthouse.jmap.index.Email;
 import org.posthouse.jmap.index.IndexedEmail;
-import org.posthouse.jmap.mime.EmailJson;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `Email/get` (RFC 8621 section 4.2).
 public final class EmailGet implements JmapMethod {
@@ -44,7 +45,7 @@ public final class EmailGet implements JmapMethod {
                     .forEach(id -> emails.put(id, index.shown(id).map(IndexedEmail::snapshot)));
             return index.state();
         });
-        ObjectNode answer = Jmap.object().put("accountId", account.id()).put("state", state);
+        ObjectNode answer = JmapJson.object().put("accountId", account.id()).put("state", state);
         ArrayNode list = answer.putArray("list");
         ArrayNode notFound = answer.putArray("notFound");
         for (Map.Entry<String, Optional<Email>> each : emails.entrySet()) { // bodies are read without the index' lock

@@ -3,15 +3,16 @@ package org.posthouse.jmap.methods;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Optional;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.mime.EmailJson;
+import org.posthouse.jmap.email.EmailJson;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `Email/parse` (RFC 8621 section 4.9).
 public record EmailParse(Blobs blobs) implements JmapMethod {
@@ -28,7 +29,7 @@ public record EmailParse(Blobs blobs) implements JmapMethod {
                 "fetchAllBodyValues",
                 "maxBodyValueBytes"));
         EmailJson json = new EmailJson(call, arguments, EmailJson.PARSED);
-        ObjectNode answer = Jmap.object()
+        ObjectNode answer = JmapJson.object()
                 .put("accountId", account.id())
                 .putNull("parsed")
                 .putNull("notParsable")

@@ -9,9 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.posthouse.fulltext.FullText;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.index.DiskIndex;
@@ -20,6 +18,10 @@ import org.posthouse.jmap.index.EmailSelection;
 import org.posthouse.jmap.index.IndexedEmail;
 import org.posthouse.jmap.index.MailboxListing;
 import org.posthouse.jmap.index.QueryResults;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 
 /// `Email/query` (RFC 8621 section 4.4).
 public record EmailQuery(Supplier<Optional<FullText>> texts) implements JmapMethod {
@@ -29,9 +31,9 @@ public record EmailQuery(Supplier<Optional<FullText>> texts) implements JmapMeth
         MailAccount account = call.account(StandardQuery.ofQuery(arguments, "collapseThreads"));
         Optional<Long> needed = StandardQuery.needed(arguments);
         return account.read(index -> {
-            StandardQuery.Results results =
+            QueryTerms.Results results =
                     switch (index) {
-                        case DiskIndex disk -> MailboxListing.of(call, disk, arguments);
+                        case DiskIndex disk -> MailboxListing.of(call::resolve, disk, arguments);
                         case EmailIndex whole -> select(call, account, whole, arguments, needed);
                     };
             return StandardQuery.answer(call, account, arguments, index.state(), results);
@@ -39,9 +41,10 @@ public record EmailQuery(Supplier<Optional<FullText>> texts) implements JmapMeth
     }
 
     private Found select(Call call, MailAccount account, EmailIndex index, Arguments arguments, Optional<Long> needed) {
-        EmailSelection selection = new EmailSelection(call, account, index, texts.get(), arguments);
+        EmailSelection selection = new EmailSelection(call.scope(account), index, texts.get(), arguments);
         if (selection.reads() && needed.isPresent()) {
-            EmailSelection all = new EmailSelection(call, account, index, Optional.empty(), selection.unfiltered());
+            EmailSelection all =
+                    new EmailSelection(call.scope(account), index, Optional.empty(), selection.unfiltered());
             return new Found(selection, first(needed.get(), selection, index.results.of(all)));
         }
         return new Found(selection, index.results.of(selection));
@@ -61,7 +64,7 @@ public record EmailQuery(Supplier<Optional<FullText>> texts) implements JmapMeth
         return found;
     }
 
-    record Found(EmailSelection selection, List<IndexedEmail> emails) implements StandardQuery.Results {
+    record Found(EmailSelection selection, List<IndexedEmail> emails) implements QueryTerms.Results {
         @Override
         public int size() {
             return emails.size();

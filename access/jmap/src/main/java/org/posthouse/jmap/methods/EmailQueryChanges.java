@@ -11,9 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.posthouse.fulltext.FullText;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.index.AccountIndex;
@@ -22,6 +20,10 @@ import org.posthouse.jmap.index.EmailHistory;
 import org.posthouse.jmap.index.EmailIndex;
 import org.posthouse.jmap.index.EmailSelection;
 import org.posthouse.jmap.index.MailboxListing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 
 /// `Email/queryChanges` (RFC 8621 section 4.5). No earlier result is needed: each email that changed is removed,
 /// and added again where it is now (RFC 8620 section 5.6 allows that).
@@ -39,7 +41,7 @@ public record EmailQueryChanges(Supplier<Optional<FullText>> texts) implements J
             if (query.byThread) {
                 history.threads().forEach(thread -> index.thread(thread).forEach(email -> changed.add(email.number)));
             }
-            StandardQuery.Results results = query.results.get();
+            QueryTerms.Results results = query.results.get();
             List<String> removed = new ArrayList<>();
             SortedMap<Integer, String> added = new TreeMap<>();
             for (long number : changed) {
@@ -56,16 +58,16 @@ public record EmailQueryChanges(Supplier<Optional<FullText>> texts) implements J
     }
 
     /// @param byThread as [EmailSelection#byThread]
-    private record Query(boolean byThread, Supplier<StandardQuery.Results> results) {}
+    private record Query(boolean byThread, Supplier<QueryTerms.Results> results) {}
 
     private Query query(Call call, MailAccount account, AccountIndex index, Arguments arguments) {
         return switch (index) {
             case DiskIndex disk -> {
-                MailboxListing listing = MailboxListing.of(call, disk, arguments);
+                MailboxListing listing = MailboxListing.of(call::resolve, disk, arguments);
                 yield new Query(listing.collapses, () -> listing);
             }
             case EmailIndex whole -> {
-                EmailSelection selection = new EmailSelection(call, account, whole, texts.get(), arguments);
+                EmailSelection selection = new EmailSelection(call.scope(account), whole, texts.get(), arguments);
                 yield new Query(
                         selection.byThread(), () -> new EmailQuery.Found(selection, whole.results.of(selection)));
             }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
@@ -18,9 +17,12 @@ import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.Journal;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MailboxAssignment;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.mime.EmailWriter;
+import org.posthouse.jmap.email.EmailWriter;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mailstore.StoreException;
 
 /// `Email/set` (RFC 8621 section 4.6).

@@ -2,19 +2,19 @@ package org.posthouse.jmap.methods;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Submissions;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.sending.Submissions;
+import org.posthouse.jmap.standard.RecordChanges;
 
 /// `EmailSubmission/changes` (RFC 8621 section 7.2).
 public record EmailSubmissionChanges() implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments);
+        MailAccount account = call.personal(arguments);
         return RecordChanges.answer(Submissions.of(account)::since, account, arguments, "");
     }
 }

@@ -2,12 +2,12 @@ package org.posthouse.jmap.methods;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Submissions;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.sending.Submissions;
+import org.posthouse.jmap.standard.StandardGet;
 import org.posthouse.mailstore.records.VersionedRecords;
 
 /// `EmailSubmission/get` (RFC 8621 section 7.1).
@@ -15,7 +15,7 @@ public record EmailSubmissionGet() implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments.only("accountId", "ids", "properties"));
+        MailAccount account = call.personal(arguments.only("accountId", "ids", "properties"));
         VersionedRecords<ObjectNode> records = Submissions.of(account);
         return StandardGet.answer(
                 call,

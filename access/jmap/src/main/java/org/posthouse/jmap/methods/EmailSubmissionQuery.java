@@ -2,12 +2,13 @@ package org.posthouse.jmap.methods;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Submissions;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.sending.Submissions;
+import org.posthouse.jmap.standard.StandardQuery;
 import org.posthouse.mailstore.records.VersionedRecords;
 
 /// `EmailSubmission/query` (RFC 8621 section 7.3).
@@ -15,13 +16,13 @@ public record EmailSubmissionQuery() implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, StandardQuery.ofQuery(arguments));
+        MailAccount account = call.personal(StandardQuery.ofQuery(arguments));
         VersionedRecords<ObjectNode> records = Submissions.of(account);
         return StandardQuery.answer(
                 call,
                 account,
                 arguments,
                 Long.toString(records.state()),
-                StandardQuery.Results.of(Submissions.query(account, records, arguments)));
+                QueryTerms.Results.of(Submissions.query(account, records, arguments)));
     }
 }

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Submissions;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.sending.Submissions;
+import org.posthouse.jmap.standard.RecordChanges;
+import org.posthouse.jmap.standard.StandardQuery;
 import org.posthouse.mailstore.records.VersionedRecords;
 
 /// `EmailSubmission/queryChanges` (RFC 8621 section 7.4). One that has changed is removed and added again.
@@ -21,9 +22,9 @@ public record EmailSubmissionQueryChanges() implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, StandardQuery.ofChanges(arguments));
+        MailAccount account = call.personal(StandardQuery.ofChanges(arguments));
         VersionedRecords<ObjectNode> records = Submissions.of(account);
-        ObjectNode since = Jmap.object().put("sinceState", arguments.required("sinceQueryState"));
+        ObjectNode since = JmapJson.object().put("sinceState", arguments.required("sinceQueryState"));
         ObjectNode changes = RecordChanges.answer(records::since, account, new Arguments(since), "");
         List<String> ids = Submissions.query(account, records, arguments);
         SortedMap<Integer, String> added = new TreeMap<>();

@@ -12,18 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.NewSubmission;
 import org.posthouse.jmap.NumberedActions;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.Submissions;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.sending.NewSubmission;
 import org.posthouse.jmap.sending.ScheduledMail;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.sending.Submissions;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mailstore.records.VersionedRecords;
 import org.posthouse.wire.TrustedClock;
 
@@ -42,7 +43,7 @@ public record EmailSubmissionSet(Sending sending, ScheduledMail scheduled, Email
         StandardSet set = StandardSet.of(arguments, UPDATE, DESTROY);
         Map<String, ObjectNode> onSuccessUpdate = StandardSet.objects(arguments, UPDATE);
         Set<String> onSuccessDestroy = StandardSet.ids(arguments, DESTROY);
-        MailAccount account = Writing.personal(call, arguments);
+        MailAccount account = call.personal(arguments);
         ObjectNode answer = call.journal()
                 .once(
                         call,
@@ -98,7 +99,7 @@ public record EmailSubmissionSet(Sending sending, ScheduledMail scheduled, Email
             throws IOException {
         SetAnswer answer = plan.answer();
         VersionedRecords<ObjectNode> records = Submissions.of(account);
-        ObjectNode succeeded = Jmap.object();
+        ObjectNode succeeded = JmapJson.object();
         Set<String> held = new HashSet<>();
         for (NewSubmission submission : plan.submissions()) {
             ObjectNode record = submission.record();

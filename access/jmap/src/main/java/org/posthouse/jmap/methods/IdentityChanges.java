@@ -2,20 +2,19 @@ package org.posthouse.jmap.methods;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Identities;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.sending.Identities;
+import org.posthouse.jmap.sending.Sending;
 
 /// `Identity/changes` (RFC 8621 section 6.2).
 public record IdentityChanges(Sending sending) implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments);
+        MailAccount account = call.personal(arguments);
         return new Identities(account, sending).changes(account, arguments);
     }
 }

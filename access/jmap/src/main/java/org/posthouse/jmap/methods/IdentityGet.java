@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Identities;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.sending.Identities;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `Identity/get` (RFC 8621 section 6.1).
 public record IdentityGet(Sending sending) implements JmapMethod {
@@ -27,7 +27,7 @@ public record IdentityGet(Sending sending) implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments.only("accountId", "ids", "properties"));
+        MailAccount account = call.personal(arguments.only("accountId", "ids", "properties"));
         Identities identities = new Identities(account, sending);
         return StandardGet.answer(
                 call,

@@ -6,17 +6,18 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.posthouse.cluster.directory.Addresses;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Identities;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.email.HeaderWriter;
 import org.posthouse.jmap.mime.HeaderProperty;
-import org.posthouse.jmap.mime.HeaderWriter;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.sending.Identities;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `Identity/set` (RFC 8621 section 6.3).
 public record IdentitySet(Sending sending, InstantSource clock) implements JmapMethod {
@@ -34,7 +35,7 @@ public record IdentitySet(Sending sending, InstantSource clock) implements JmapM
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
         StandardSet set = StandardSet.of(arguments);
-        MailAccount account = Writing.personal(call, arguments);
+        MailAccount account = call.personal(arguments);
         return call.journal().once(call, memos -> {
             Identities identities = new Identities(account, sending);
             SetAnswer answer = SetAnswer.begin(account, set.ifInState(), identities.state());

@@ -9,14 +9,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.index.AccountIndex;
 import org.posthouse.jmap.index.ModSeqs;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.ChangeKind;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.standard.StandardChanges;
 
 /// `Mailbox/changes` (RFC 8621 section 2.2).
 public final class MailboxChanges implements JmapMethod {
@@ -68,18 +70,17 @@ public final class MailboxChanges implements JmapMethod {
         });
     }
 
-    private static SortedMap<String, StandardChanges.Kind> between(
-            State from, State to, Predicate<ModSeqs.Key> updated) {
-        SortedMap<String, StandardChanges.Kind> changes = new TreeMap<>();
+    private static SortedMap<String, ChangeKind> between(State from, State to, Predicate<ModSeqs.Key> updated) {
+        SortedMap<String, ChangeKind> changes = new TreeMap<>();
         Map<String, ModSeqs.Key> before = from.byId();
         to.byId().forEach((id, key) -> {
             if (before.remove(id) == null) {
-                changes.put(id, StandardChanges.Kind.CREATED);
+                changes.put(id, ChangeKind.CREATED);
             } else if (from.modSeqs.of(key) != to.modSeqs.of(key) || updated.test(key)) {
-                changes.put(id, StandardChanges.Kind.UPDATED);
+                changes.put(id, ChangeKind.UPDATED);
             }
         });
-        before.keySet().forEach(id -> changes.put(id, StandardChanges.Kind.DESTROYED));
+        before.keySet().forEach(id -> changes.put(id, ChangeKind.DESTROYED));
         return changes;
     }
 

@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.Principals;
+import org.posthouse.jmap.index.JmapMailbox;
 import org.posthouse.jmap.index.MailboxCounts;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardGet;
 import org.posthouse.mail.Rights;
 
 /// `Mailbox/get` (RFC 8621 section 2.1).
@@ -58,7 +59,7 @@ public final class MailboxGet implements JmapMethod {
 
     /// Without counts.
     static ObjectNode json(Call call, MailAccount account, JmapMailbox mailbox) {
-        ObjectNode json = Jmap.object()
+        ObjectNode json = JmapJson.object()
                 .put("id", mailbox.id())
                 .put("name", mailbox.name())
                 .put("parentId", mailbox.parentId().orElse(null))

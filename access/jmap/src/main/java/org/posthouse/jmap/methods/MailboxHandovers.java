@@ -13,10 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// Names and roles that pass from one mailbox to another within one `Mailbox/set`. Only the final state has to be
 /// valid (RFC 8620 section 5.3), so their holders give them up first. Part of the call's plan.
@@ -64,14 +65,15 @@ record MailboxHandovers(List<String> destroyed, Map<String, String> names, Map<S
         Map<String, Claims> before = new HashMap<>();
         Map<String, Claims> after = new HashMap<>();
         for (JmapMailbox mailbox : account.mailboxes()) {
-            ObjectNode json = Jmap.object()
+            ObjectNode json = JmapJson.object()
                     .put("name", mailbox.name())
                     .put("parentId", mailbox.parentId().orElse(""))
                     .put("role", mailbox.role());
             before.put(mailbox.id(), Claims.of(call, json));
             if (!destroy.contains(mailbox.id())) {
                 after.put(
-                        mailbox.id(), Claims.of(call, json.setAll(patches.getOrDefault(mailbox.id(), Jmap.object()))));
+                        mailbox.id(),
+                        Claims.of(call, json.setAll(patches.getOrDefault(mailbox.id(), JmapJson.object()))));
             }
         }
         set.create().forEach((id, json) -> after.put("#" + id, Claims.of(call, json)));
@@ -112,7 +114,7 @@ record MailboxHandovers(List<String> destroyed, Map<String, String> names, Map<S
 
     /// The patch by which a holder steps aside.
     ObjectNode release(String id) {
-        ObjectNode patch = Jmap.object();
+        ObjectNode patch = JmapJson.object();
         if (names.containsKey(id)) {
             patch.put("name", "Renaming " + id);
         }
@@ -121,7 +123,7 @@ record MailboxHandovers(List<String> destroyed, Map<String, String> names, Map<S
 
     /// A patch that also undoes [#release], as far as it says nothing else.
     ObjectNode restoring(String id, ObjectNode patch) {
-        ObjectNode whole = Jmap.object();
+        ObjectNode whole = JmapJson.object();
         if (names.containsKey(id)) {
             whole.put("name", names.get(id));
         }

@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.index.JmapMailbox;
 import org.posthouse.jmap.index.ModSeqs;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 import org.posthouse.mail.UnicodeCasemap;
 
 /// `Mailbox/query` (RFC 8621 section 2.3).
@@ -23,7 +25,7 @@ public final class MailboxQuery implements JmapMethod {
     public ObjectNode call(Call call, Arguments arguments) {
         MailAccount account = call.account(StandardQuery.ofQuery(arguments, "sortAsTree", "filterAsTree"));
         List<String> ids = ids(call, account, arguments);
-        return StandardQuery.answer(call, account, arguments, state(account), StandardQuery.Results.of(ids));
+        return StandardQuery.answer(call, account, arguments, state(account), QueryTerms.Results.of(ids));
     }
 
     /// That of the type Mailbox without the counts, by which no query goes.
@@ -35,9 +37,9 @@ public final class MailboxQuery implements JmapMethod {
 
     static List<String> ids(Call call, MailAccount account, Arguments arguments) {
         Predicate<JmapMailbox> filter =
-                StandardQuery.filter(arguments, (name, condition) -> condition(call, name, condition));
+                QueryTerms.filter(arguments, (name, condition) -> condition(call, name, condition));
         List<JmapMailbox> sorted = new ArrayList<>(account.mailboxes());
-        StandardQuery.sort(arguments, (property, _) -> order(property)).ifPresent(sorted::sort);
+        QueryTerms.sort(arguments, (property, _) -> order(property)).ifPresent(sorted::sort);
         if (arguments.flag("sortAsTree", false)) {
             Map<Optional<String>, List<JmapMailbox>> children =
                     sorted.stream().collect(Collectors.groupingBy(JmapMailbox::parentId));
@@ -77,7 +79,7 @@ public final class MailboxQuery implements JmapMethod {
                 String sought = UnicodeCasemap.key(condition.required(name));
                 yield mailbox -> UnicodeCasemap.key(mailbox.name()).contains(sought);
             }
-            default -> throw StandardQuery.unsupportedFilter("mailboxes have no condition " + name);
+            default -> throw QueryTerms.unsupportedFilter("mailboxes have no condition " + name);
         };
     }
 

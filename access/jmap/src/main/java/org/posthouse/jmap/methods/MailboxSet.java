@@ -14,18 +14,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.posthouse.imap.Namespaces;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.Journal;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MailboxTree;
 import org.posthouse.jmap.NumberedActions;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.index.JmapMailbox;
 import org.posthouse.jmap.index.MailboxCounts;
+import org.posthouse.jmap.index.MailboxTree;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Action;
@@ -113,7 +115,7 @@ public final class MailboxSet implements JmapMethod {
                     answer.updated(id, update(call, account, id, handovers.restoring(id, each.getValue()), steps)));
             refusal.ifPresent(error -> answer.notUpdated(id, error));
             if (refusal.isPresent() && handovers.updated().contains(id)) {
-                var _ = attempt(() -> update(call, account, id, handovers.restoring(id, Jmap.object()), steps));
+                var _ = attempt(() -> update(call, account, id, handovers.restoring(id, JmapJson.object()), steps));
             }
         }
         destroy(call, account, plan.destroy(), withEmails, steps, answer);
@@ -169,7 +171,7 @@ public final class MailboxSet implements JmapMethod {
             throws IOException {
         Action.Created created = steps.execute(account.store(), () -> {
             requireNotPublic(account);
-            StandardSet.requireSame(Jmap.object(), given, SETTABLE);
+            StandardSet.requireSame(JmapJson.object(), given, SETTABLE);
             var _ = ShareWith.changes(call, account, Optional.empty(), given.path(ShareWith.PROPERTY));
             Wanted wanted = wanted(call, account, given, Optional.empty());
             requireFree(account, wanted, Optional.empty());
@@ -197,7 +199,7 @@ public final class MailboxSet implements JmapMethod {
                 MailboxGet.json(call, account, account.mailbox(made.id()).orElseThrow(SetError::notFound)),
                 new MailboxCounts());
         given.properties().stream()
-                .filter(each -> StandardSet.same(each.getValue(), json.path(each.getKey())))
+                .filter(each -> JmapJson.same(each.getValue(), json.path(each.getKey())))
                 .forEach(each -> json.remove(each.getKey()));
         return json;
     }
@@ -206,11 +208,12 @@ public final class MailboxSet implements JmapMethod {
     private static ObjectNode update(Call call, MailAccount account, String id, ObjectNode patch, NumberedActions steps)
             throws IOException {
         JmapMailbox mailbox = account.mailbox(id).orElseThrow(SetError::notFound);
-        ObjectNode rest = Jmap.object().setAll(patch);
+        ObjectNode rest = JmapJson.object().setAll(patch);
         if (MailboxGet.COUNTS.stream().anyMatch(patch::has)) {
-            ObjectNode counts = account.read(index -> MailboxGet.counted(Jmap.object(), index.counts(mailbox.key())));
+            ObjectNode counts =
+                    account.read(index -> MailboxGet.counted(JmapJson.object(), index.counts(mailbox.key())));
             MailboxGet.COUNTS.stream()
-                    .filter(name -> StandardSet.same(counts.get(name), patch.path(name)))
+                    .filter(name -> JmapJson.same(counts.get(name), patch.path(name)))
                     .forEach(rest::remove);
         }
         Update update = check(call, account, mailbox, rest, true);
@@ -224,7 +227,7 @@ public final class MailboxSet implements JmapMethod {
         return account.mailbox(id)
                 .map(stored -> StandardSet.changedByServer(
                         update.asked, MailboxGet.json(call, account, stored).without(ShareWith.PROPERTY)))
-                .orElseGet(Jmap::object);
+                .orElseGet(JmapJson::object);
     }
 
     /// @param now whether against the other mailboxes as they are; if not, names and roles count as free

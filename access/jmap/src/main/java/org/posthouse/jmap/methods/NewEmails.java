@@ -10,19 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
-import org.posthouse.jmap.Arguments;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapMailbox;
-import org.posthouse.jmap.Keywords;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.MailboxAssignment;
 import org.posthouse.jmap.NumberedActions;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.SizeLimits;
 import org.posthouse.jmap.WriteBudget;
+import org.posthouse.jmap.index.JmapMailbox;
 import org.posthouse.jmap.mime.Measure;
 import org.posthouse.jmap.mime.MessageSurvey;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.Keywords;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.protocol.SizeLimits;
+import org.posthouse.jmap.standard.SetAnswer;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.NewPart;
 import org.posthouse.mail.Rights;
@@ -157,7 +158,8 @@ public final class NewEmails {
                 steps.skip(batch.targets().size() - 1);
                 continue;
             }
-            ObjectNode reached = Jmap.object().put(batch.targets().getFirst().id(), true);
+            ObjectNode reached =
+                    JmapJson.object().put(batch.targets().getFirst().id(), true);
             for (Target target : batch.targets().subList(1, batch.targets().size())) {
                 try {
                     long to = inStore.applyAsLong(target.mailboxId());
@@ -206,7 +208,7 @@ public final class NewEmails {
 
     private ObjectNode created(Planned email, long mailboxId, long uid) throws IOException {
         Optional<MessageRow> row = account.store().message(mailboxId, uid);
-        ObjectNode created = Jmap.object()
+        ObjectNode created = JmapJson.object()
                 .put("id", email.id())
                 .put("blobId", Ids.blob(email.id()))
                 .put("threadId", row.isEmpty() ? null : account.threadId(row.get(), email.id()))

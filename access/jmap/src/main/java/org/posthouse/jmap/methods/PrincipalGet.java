@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.folders.PublicFolders;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.Principals;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardGet;
 import org.posthouse.mailstore.Acl;
 import org.posthouse.mailstore.Mailbox;
 
@@ -26,7 +26,7 @@ public final class PrincipalGet implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount own = Writing.personal(call, arguments.only("accountId", "ids", "properties"));
+        MailAccount own = call.personal(arguments.only("accountId", "ids", "properties"));
         JsonNode accounts = call.session().get("accounts");
         List<String> known = known(call).stream().map(Principals::id).toList();
         return StandardGet.answer(
@@ -56,7 +56,7 @@ public final class PrincipalGet implements JmapMethod {
         if (!anyone && !name.contains("@")) {
             return Optional.empty();
         }
-        ObjectNode json = Jmap.object()
+        ObjectNode json = JmapJson.object()
                 .put("id", Principals.id(identifier))
                 .put("type", anyone || list ? "group" : "individual")
                 .put(

@@ -10,22 +10,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.posthouse.folders.PublicFolders;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.Principals;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 
 /// `Principal/query` (RFC 9670 section 2.4). A user who shares nothing with the caller is found by a whole address, and
 /// by `name` or `text` as far as the setting `directory-search` allows.
 public final class PrincipalQuery implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount own = Writing.personal(call, StandardQuery.ofQuery(arguments));
+        MailAccount own = call.personal(StandardQuery.ofQuery(arguments));
         Set<String> candidates = new TreeSet<>(PrincipalGet.known(call));
-        Predicate<String> filter = StandardQuery.filter(arguments, (name, condition) -> switch (name) {
+        Predicate<String> filter = QueryTerms.filter(arguments, (name, condition) -> switch (name) {
             case "email", "name", "text" -> {
                 String sought = condition.required(name).toLowerCase(Locale.ROOT);
                 Optional<String> named = call.accounts().cluster().user(sought);
@@ -39,9 +40,9 @@ public final class PrincipalQuery implements JmapMethod {
             case "type" ->
                 user -> condition.required(name).equals(user.startsWith(PublicFolders.GROUP) ? "group" : "individual");
             case "accountIds" -> user -> condition.texts(name).orElseThrow().contains(Ids.account(user));
-            default -> throw StandardQuery.unsupportedFilter("principals have no condition " + name);
+            default -> throw QueryTerms.unsupportedFilter("principals have no condition " + name);
         });
-        Comparator<String> order = StandardQuery.<String>sort(
+        Comparator<String> order = QueryTerms.<String>sort(
                         arguments, (property, _) -> property.matches("name|email") ? Comparator.naturalOrder() : null)
                 .orElse(Comparator.naturalOrder());
         List<String> ids = candidates.stream()
@@ -49,7 +50,7 @@ public final class PrincipalQuery implements JmapMethod {
                 .sorted(order)
                 .map(Principals::id)
                 .toList();
-        return StandardQuery.answer(call, own, arguments, PrincipalGet.state(call), StandardQuery.Results.of(ids))
+        return StandardQuery.answer(call, own, arguments, PrincipalGet.state(call), QueryTerms.Results.of(ids))
                 .put("canCalculateChanges", false);
     }
 }

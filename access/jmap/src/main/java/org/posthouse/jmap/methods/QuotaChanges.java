@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.jmap.AccountQuota;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.ChangeKind;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardChanges;
 
 /// `Quota/changes` (RFC 9425 section 4.3).
 public record QuotaChanges(AccountQuota quotas) implements JmapMethod {
@@ -20,17 +22,15 @@ public record QuotaChanges(AccountQuota quotas) implements JmapMethod {
         AccountQuota.Quota now = quotas.of(account);
         AccountQuota.Quota before = AccountQuota.Quota.parse(arguments.required("sinceState"));
         ObjectNode answer = StandardChanges.answer(account, arguments, now.state(), (_, _) -> {
-            SortedMap<String, StandardChanges.Kind> changes = new TreeMap<>();
+            SortedMap<String, ChangeKind> changes = new TreeMap<>();
             if (!before.equals(now)) {
-                before.ids().forEach(id -> changes.put(id, StandardChanges.Kind.DESTROYED));
-                now.ids()
-                        .forEach(id -> changes.merge(
-                                id, StandardChanges.Kind.CREATED, (_, _) -> StandardChanges.Kind.UPDATED));
+                before.ids().forEach(id -> changes.put(id, ChangeKind.DESTROYED));
+                now.ids().forEach(id -> changes.merge(id, ChangeKind.CREATED, (_, _) -> ChangeKind.UPDATED));
             }
             return changes;
         });
         return answer.set(
                 "updatedProperties",
-                before.bytesMax() == now.bytesMax() ? Jmap.array().add("used") : null);
+                before.bytesMax() == now.bytesMax() ? JmapJson.array().add("used") : null);
     }
 }

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.posthouse.jmap.AccountQuota;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `Quota/get` (RFC 9425 section 4.2).
 public record QuotaGet(AccountQuota quotas) implements JmapMethod {

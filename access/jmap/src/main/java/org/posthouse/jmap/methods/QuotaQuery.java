@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.posthouse.jmap.AccountQuota;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 import org.posthouse.mail.UnicodeCasemap;
 
 /// `Quota/query` (RFC 9425 section 4.4).
@@ -20,14 +22,14 @@ public record QuotaQuery(AccountQuota quotas) implements JmapMethod {
         MailAccount account = call.account(StandardQuery.ofQuery(arguments));
         AccountQuota.Quota quota = quotas.of(account);
         List<String> ids = ids(quota.json(call, account), arguments);
-        return StandardQuery.answer(call, account, arguments, quota.state(), StandardQuery.Results.of(ids));
+        return StandardQuery.answer(call, account, arguments, quota.state(), QueryTerms.Results.of(ids));
     }
 
     static List<String> ids(Optional<ObjectNode> quota, Arguments arguments) {
-        Optional<Comparator<ObjectNode>> _ = StandardQuery.sort( // one record is in every order that there is
+        Optional<Comparator<ObjectNode>> _ = QueryTerms.sort( // one record is in every order that there is
                 arguments, (property, _) -> property.matches("name|used") ? (_, _) -> 0 : null);
         return quota
-                .filter(StandardQuery.filter(arguments, QuotaQuery::condition))
+                .filter(QueryTerms.filter(arguments, QuotaQuery::condition))
                 .map(json -> json.get("id").textValue())
                 .stream()
                 .toList();
@@ -41,7 +43,7 @@ public record QuotaQuery(AccountQuota quotas) implements JmapMethod {
             }
             case "scope", "resourceType" -> quota -> quota.get(name).textValue().equals(condition.required(name));
             case "type" -> quota -> quota.get("types").get(0).textValue().equals(condition.required(name));
-            default -> throw StandardQuery.unsupportedFilter("quotas have no condition " + name);
+            default -> throw QueryTerms.unsupportedFilter("quotas have no condition " + name);
         };
     }
 }

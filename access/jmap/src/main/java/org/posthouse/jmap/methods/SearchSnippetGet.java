@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.fulltext.Snippet;
 import org.posthouse.imap.fetch.Summarized;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapLimits;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
+import org.posthouse.jmap.index.Email;
 import org.posthouse.jmap.index.EmailSelection;
 import org.posthouse.jmap.index.SearchTerms;
 import org.posthouse.jmap.mime.BodyPart;
 import org.posthouse.jmap.mime.HeaderProperty;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.HtmlText;
 import org.posthouse.wire.Computing;
@@ -38,14 +38,14 @@ public final class SearchSnippetGet implements JmapMethod {
         MailAccount account = call.account(arguments.only("accountId", "filter", "emailIds"));
         List<String> ids =
                 arguments.texts("emailIds").orElseThrow(() -> MethodException.invalid("emailIds is missing"));
-        account.readWhole(
-                index -> new EmailSelection(call, account, index, Optional.empty(), arguments)); // refuses as a query
+        account.readWhole(index ->
+                new EmailSelection(call.scope(account), index, Optional.empty(), arguments)); // refuses as a query
         List<String> inSubject = terms(arguments.json().path("filter"), "subject", false);
         List<String> inBody = terms(arguments.json().path("filter"), "body", false);
-        ArrayNode list = Jmap.array();
-        ArrayNode notFound = Jmap.array();
+        ArrayNode list = JmapJson.array();
+        ArrayNode notFound = JmapJson.array();
         long deadlineNanos = System.nanoTime() + JmapLimits.QUERY_TIME_MAX.toNanos();
-        for (String id : StandardGet.limited(ids)) {
+        for (String id : JmapLimits.ofGet(ids)) {
             Computing.giveWay();
             if (System.nanoTime() - deadlineNanos > 0) {
                 throw new MethodException("requestTooLarge", "these snippets take too long; ask for fewer");
@@ -60,12 +60,12 @@ public final class SearchSnippetGet implements JmapMethod {
                     .headers();
             Snippet subject =
                     new Snippet(HeaderProperty.NAMED.get("subject").of(headers).asText(""), inSubject);
-            list.add(call.spend(Jmap.object()
+            list.add(call.spend(JmapJson.object()
                     .put("emailId", email.get().id())
                     .put("subject", subject.found() ? html(subject, 0, Integer.MAX_VALUE) : null)
                     .put("preview", inBody.isEmpty() ? null : preview(call.open(account, email.get()), inBody))));
         }
-        ObjectNode answer = Jmap.object().put("accountId", account.id()).set("list", list);
+        ObjectNode answer = JmapJson.object().put("accountId", account.id()).set("list", list);
         return answer.set("notFound", notFound.isEmpty() ? null : notFound);
     }
 

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.Principals;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.Mailbox;
 
@@ -43,14 +43,14 @@ final class ShareWith {
 
     /// A `MailboxRights` object.
     static ObjectNode json(Rights rights) {
-        ObjectNode json = Jmap.object();
+        ObjectNode json = JmapJson.object();
         RIGHTS.forEach(right -> json.put(right.name, right.in(rights)));
         return json;
     }
 
     /// Empty also for a user who may not see the list.
     static ObjectNode of(JmapMailbox mailbox) {
-        ObjectNode json = Jmap.object();
+        ObjectNode json = JmapJson.object();
         if (mailbox.rights().has(Rights.ADMINISTER)) {
             shown(mailbox.mailbox()).forEach((identifier, rights) -> json.set(Principals.id(identifier), json(rights)));
         }
@@ -72,7 +72,7 @@ final class ShareWith {
         if (!wanted.isObject() && !wanted.isNull() && !wanted.isMissingNode()) {
             throw SetError.invalid(PROPERTY, "shareWith must be an object or null");
         }
-        ObjectNode before = present.map(ShareWith::of).orElseGet(Jmap::object);
+        ObjectNode before = present.map(ShareWith::of).orElseGet(JmapJson::object);
         Map<String, Rights> entries = present.filter(_ -> !before.isEmpty())
                 .map(mailbox -> shown(mailbox.mailbox()))
                 .orElse(Map.of());

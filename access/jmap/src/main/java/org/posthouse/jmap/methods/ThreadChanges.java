@@ -2,10 +2,11 @@ package org.posthouse.jmap.methods;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.standard.StandardChanges;
 
 /// `Thread/changes` (RFC 8621 section 3.2).
 public final class ThreadChanges implements JmapMethod {

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.index.IndexedEmail;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `Thread/get` (RFC 8621 section 3.1).
 public final class ThreadGet implements JmapMethod {
@@ -30,7 +31,7 @@ public final class ThreadGet implements JmapMethod {
             Supplier<Collection<String>> all = () -> index.allIds(email -> Ids.thread(email.thread));
             return StandardGet.answer(
                     call, account, index.state(), StandardGet.ids(call, arguments, all), properties, id -> {
-                        ObjectNode thread = Jmap.object().put("id", id);
+                        ObjectNode thread = JmapJson.object().put("id", id);
                         ArrayNode emailIds = thread.putArray("emailIds");
                         index.thread(Ids.number('T', id)).stream()
                                 .filter(IndexedEmail::shown)

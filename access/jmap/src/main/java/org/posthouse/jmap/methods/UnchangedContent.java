@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.mime.EmailJson;
+import org.posthouse.jmap.email.EmailJson;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 
 /// Lets a client send a whole email back as a patch (RFC 8620 section 5.3). What comes of the message's bytes cannot
 /// change, and may have been read with any `bodyProperties` and limits.
@@ -30,7 +30,7 @@ final class UnchangedContent {
         if (names.isEmpty()) {
             return patch;
         }
-        ObjectNode arguments = Jmap.object()
+        ObjectNode arguments = JmapJson.object()
                 .put("fetchAllBodyValues", !patch.path("bodyValues").isEmpty());
         names.forEach(arguments.putArray("properties")::add);
         PARTS.stream()
@@ -42,11 +42,11 @@ final class UnchangedContent {
                 .forEach(arguments.putArray("bodyProperties")::add);
         EmailJson json = SetError.reading(names.getFirst(), () -> new EmailJson(call, new Arguments(arguments), names));
         ObjectNode stored = json.of(account, email);
-        ObjectNode rest = Jmap.object().setAll(patch);
+        ObjectNode rest = JmapJson.object().setAll(patch);
         for (String name : names) {
             if (name.equals("bodyValues")
                     ? sameValues(patch.get(name), stored.get(name))
-                    : StandardSet.same(patch.get(name), stored.get(name))) {
+                    : JmapJson.same(patch.get(name), stored.get(name))) {
                 rest.remove(name);
             } else {
                 rest.put(name, true); // also in place of null, which would pass for absent

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.delivery.Vacation;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `VacationResponse/get` (RFC 8621 section 8.1).
 public record VacationResponseGet() implements JmapMethod {
@@ -21,7 +21,7 @@ public record VacationResponseGet() implements JmapMethod {
 
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments.only("accountId", "ids", "properties"));
+        MailAccount account = call.personal(arguments.only("accountId", "ids", "properties"));
         Vacation vacation = Vacation.of(account.store(), account.user());
         return StandardGet.answer(
                 call,
@@ -33,7 +33,7 @@ public record VacationResponseGet() implements JmapMethod {
     }
 
     static ObjectNode json(Vacation vacation) {
-        return Jmap.object()
+        return JmapJson.object()
                 .put("id", ID)
                 .put("isEnabled", vacation.enabled())
                 .put("fromDate", vacation.from().map(Instant::toString).orElse(null))

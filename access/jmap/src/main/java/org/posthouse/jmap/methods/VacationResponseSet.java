@@ -7,12 +7,13 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import org.posthouse.delivery.Vacation;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `VacationResponse/set` (RFC 8621 section 8.2).
 public record VacationResponseSet(InstantSource clock) implements JmapMethod {
@@ -22,7 +23,7 @@ public record VacationResponseSet(InstantSource clock) implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
         StandardSet set = StandardSet.of(arguments);
-        MailAccount account = Writing.personal(call, arguments);
+        MailAccount account = call.personal(arguments);
         return call.journal().once(call, memos -> {
             Vacation vacation = Vacation.of(account.store(), account.user());
             SetAnswer answer = SetAnswer.begin(account, set.ifInState(), Long.toString(vacation.version()));

@@ -1,2 +1,2 @@
-/// JMAP's methods, one file each, and the standard forms that they share.
+/// JMAP's methods, one file each.
 package org.posthouse.jmap.methods;

@@ -92,7 +92,7 @@ public enum HeaderForm {
         };
     }
 
-    static String raw(Headers headers, int field) {
+    public static String raw(Headers headers, int field) {
         String line = Octets.of(headers.block(), headers.start(field), headers.end(field));
         int end = line.length() - (line.endsWith("\r\n") ? 2 : line.endsWith("\n") ? 1 : 0);
         return utf8(line.substring(line.indexOf(':') + 1, end));
@@ -103,7 +103,7 @@ public enum HeaderForm {
     }
 
     /// Of an unfolded value.
-    static String text(String octets) {
+    public static String text(String octets) {
         StringBuilder text = new StringBuilder(octets.length());
         EncodedWords.decode(octets)
                 .codePoints()

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.mail.Headers;
 
 /// A property that stands for header fields: `header:List-Post:asURLs:all`, or one such as `subject` (RFC 8621
@@ -37,7 +37,7 @@ public record HeaderProperty(String field, HeaderForm form, boolean all) {
     }
 
     /// Of `header:...`; empty for anything else, and for a form that the field can't have.
-    static Optional<HeaderProperty> parse(String property) {
+    public static Optional<HeaderProperty> parse(String property) {
         Matcher matcher = SYNTAX.matcher(property);
         if (!matcher.matches()) {
             return Optional.empty();
@@ -53,7 +53,7 @@ public record HeaderProperty(String field, HeaderForm form, boolean all) {
                 .filter(at -> headers.named(at, field))
                 .toArray();
         if (all) {
-            return Jmap.array()
+            return JmapJson.array()
                     .addAll(IntStream.of(fields)
                             .mapToObj(at -> form.of(headers, at))
                             .toList());

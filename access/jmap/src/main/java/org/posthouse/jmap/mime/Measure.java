@@ -2,7 +2,7 @@ package org.posthouse.jmap.mime;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.mail.BlockOutput;
 
 /// Counts bytes on their way, and refuses more than a limit by a [SetError] `tooLarge`.

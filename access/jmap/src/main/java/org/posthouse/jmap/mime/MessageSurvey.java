@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.zip.CRC32C;
-import org.posthouse.jmap.Ids;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.BlockOutput;
 import org.posthouse.mail.Hashing;
 import org.posthouse.mail.Headers;

@@ -180,7 +180,7 @@ public final class MimeMessage implements AutoCloseable {
         return known.isPresent() ? known.get() : !files().stream().allMatch(EmbeddedParts.of(this)::contains);
     }
 
-    String preview() throws IOException {
+    public String preview() throws IOException {
         return Summarized.preview(body);
     }
 
@@ -268,5 +268,18 @@ public final class MimeMessage implements AutoCloseable {
         public void close() {
             onClose.run();
         }
+    }
+
+    /// Whether a message has an attachment. Its body is read only if its summary leaves that open.
+    public static boolean summaryHasAttachment(Summarized summary) throws IOException {
+        BodyPart root = BodyPart.of(summary.outline());
+        Optional<Boolean> known = BodyLists.of(root).hasAttachment(root);
+        return known.isPresent()
+                ? known.get()
+                : summary.hasAttachment(body -> {
+                    try (MimeMessage message = MimeMessage.of(body)) {
+                        return message.hasAttachment();
+                    }
+                });
     }
 }

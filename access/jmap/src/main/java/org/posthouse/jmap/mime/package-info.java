@@ -1,2 +1,2 @@
-/// Converts between MIME messages and JMAP's Email objects.
+/// Reads the parts and header fields of a MIME message as JMAP sees them.
 package org.posthouse.jmap.mime;

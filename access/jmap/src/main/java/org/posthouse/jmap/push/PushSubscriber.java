@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.posthouse.jmap.Ids;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
-import org.posthouse.jmap.MethodException;
 import org.posthouse.jmap.StateWatch;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -205,7 +205,7 @@ final class PushSubscriber {
                     .filter(each -> last == null || !Ids.digest(each.state).equals(last.states.get(each.key())))
                     .toList());
         } else if (last == null) {
-            messages = List.of(Jmap.object()
+            messages = List.of(JmapJson.object()
                     .put("@type", "PushVerification")
                     .put("pushSubscriptionId", to.id())
                     .put("verificationCode", to.code()));
@@ -239,7 +239,7 @@ final class PushSubscriber {
         for (State each : changed) {
             int bytes = each.key().length() + each.state.length() + 12; // with quotes and brackets
             if (bytes > room) {
-                messages.add(Jmap.object().put("@type", "StateChange"));
+                messages.add(JmapJson.object().put("@type", "StateChange"));
                 room = MESSAGE_BYTES_MAX;
             }
             room -= bytes;

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
@@ -53,7 +53,7 @@ public record PushSubscription(
 
     /// What a client may read.
     ObjectNode json() {
-        ObjectNode json = Jmap.object()
+        ObjectNode json = JmapJson.object()
                 .put("id", id)
                 .put("deviceClientId", deviceClientId)
                 .put("verificationCode", verified ? code : null)

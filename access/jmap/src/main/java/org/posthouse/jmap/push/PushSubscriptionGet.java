@@ -6,12 +6,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.methods.StandardGet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `PushSubscription/get` (RFC 8620 section 7.2.1).
 record PushSubscriptionGet(InstantSource clock) implements JmapMethod {
@@ -23,7 +23,7 @@ record PushSubscriptionGet(InstantSource clock) implements JmapMethod {
         }
         Set<String> properties = StandardGet.properties(arguments, PushSubscription.PROPERTIES);
         Map<String, PushSubscription> own = PushSubscription.of(call.caller(), clock.instant());
-        ObjectNode answer = Jmap.object();
+        ObjectNode answer = JmapJson.object();
         ArrayNode list = answer.putArray("list");
         ArrayNode notFound = answer.putArray("notFound");
         for (String id : StandardGet.ids(call, arguments, own::keySet)) {

@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
 import org.posthouse.jmap.JmapMethod;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.methods.SetAnswer;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `PushSubscription/set` (RFC 8620 section 7.2.2).
 record PushSubscriptionSet(Pusher pusher, InstantSource clock) implements JmapMethod {
@@ -42,7 +42,7 @@ record PushSubscriptionSet(Pusher pusher, InstantSource clock) implements JmapMe
             Instant now = clock.instant();
             Map<String, PushSubscription> before = PushSubscription.of(call.caller(), now);
             Map<String, PushSubscription> own = new TreeMap<>(before);
-            SetAnswer result = new SetAnswer(Jmap.object());
+            SetAnswer result = new SetAnswer(JmapJson.object());
             List.of("created", "updated", "destroyed", "notCreated", "notUpdated", "notDestroyed")
                     .forEach(result.json()::putNull);
             create(call, set, own, result, now);

@@ -11,7 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.StoreException;
@@ -64,7 +65,7 @@ public final class Pusher implements AutoCloseable {
                 VAPID,
                 () -> Optional.ofNullable(gateway.getNow(null))
                         .flatMap(PushGateway::serverKey)
-                        .map(key -> Jmap.object().put("applicationServerKey", key)));
+                        .map(key -> JmapJson.object().put("applicationServerKey", key)));
         var _ = gateway.thenRun(() -> Thread.ofVirtual().name("pusher").start(pusher::findSubscribers));
         return pusher;
     }

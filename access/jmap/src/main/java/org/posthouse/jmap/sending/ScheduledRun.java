@@ -17,14 +17,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.posthouse.delivery.Answer;
-import org.posthouse.jmap.Email;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapCaller;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.Submissions;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.index.JmapMailbox;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
@@ -252,12 +251,12 @@ final class ScheduledRun {
 
     /// If this is refused, the email stays where it is.
     private void move(ScheduledSend send, String mailboxId, boolean draft) {
-        ObjectNode arguments = Jmap.object().put("accountId", Ids.account(user));
+        ObjectNode arguments = JmapJson.object().put("accountId", Ids.account(user));
         ObjectNode patch = arguments.putObject("update").putObject(send.emailId());
         patch.put("keywords/$draft", draft ? Boolean.TRUE : null)
                 .putObject("mailboxIds")
                 .put(mailboxId, true);
-        ObjectNode request = Jmap.object();
+        ObjectNode request = JmapJson.object();
         request.putArray("using").add(Jmap.CORE).add(Jmap.MAIL);
         request.putArray("methodCalls")
                 .addArray()

@@ -15,10 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.posthouse.jmap.Arguments;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.mime.HeaderForm;
 import org.posthouse.jmap.mime.HeaderProperty;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
 import org.posthouse.mail.Headers;
 import org.posthouse.smtp.Submitter;
 
@@ -80,7 +80,7 @@ public record SubmissionEnvelope(Submitter.Path from, List<Submitter.Path> to, M
 
     private static Submitter.Path path(JsonNode json) {
         Arguments address = Arguments.of(json, "an address").only("email", "parameters");
-        Arguments given = new Arguments(address.object("parameters").orElseGet(Jmap::object));
+        Arguments given = new Arguments(address.object("parameters").orElseGet(JmapJson::object));
         Map<String, String> parameters = new LinkedHashMap<>();
         given.json()
                 .fieldNames()
@@ -94,7 +94,7 @@ public record SubmissionEnvelope(Submitter.Path from, List<Submitter.Path> to, M
 
     /// The envelope that a message's header stands for. An identity allows only its own address as the sender.
     public static ObjectNode of(Headers header, String identity) {
-        ObjectNode envelope = Jmap.object();
+        ObjectNode envelope = JmapJson.object();
         envelope.putObject("mailFrom").put("email", identity).putNull("parameters");
         ArrayNode recipients = envelope.putArray("rcptTo");
         Set<String> seen = new HashSet<>();

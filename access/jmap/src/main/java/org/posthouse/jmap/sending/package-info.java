@@ -1,2 +1,2 @@
-/// Envelopes, mail that is sent later, and the colleagues whom a user can look up. Read [ScheduledMail] first.
+/// Identities, submissions and their envelopes, and mail that is sent later. Read [ScheduledMail] first.
 package org.posthouse.jmap.sending;

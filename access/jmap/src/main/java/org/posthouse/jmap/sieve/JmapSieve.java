@@ -7,17 +7,15 @@ import java.util.function.IntSupplier;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.jmap.Blobs;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.SetError;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 import org.posthouse.sieve.Sieve;
 import org.posthouse.sieve.SieveLimits;
 
 /// The methods and the capability of RFC 9661.
 public final class JmapSieve {
-    public static final String CAPABILITY = "urn:ietf:params:jmap:sieve";
-
     private JmapSieve() {}
 
     public static Map<String, JmapMethod> methods(Blobs blobs, InstantSource clock, IntSupplier featureLevel) {
@@ -31,7 +29,7 @@ public final class JmapSieve {
 
     /// RFC 9661 section 1.2.1.
     public static ObjectNode accountCapability() {
-        ObjectNode capability = Jmap.object()
+        ObjectNode capability = JmapJson.object()
                 .put("maxSizeScriptName", 4 * SieveScripts.NAME_CHARS_MAX)
                 .put("maxSizeScript", SieveLimits.SCRIPT_BYTES_MAX)
                 .put("maxNumberScripts", SieveScripts.SCRIPTS_MAX)
@@ -47,7 +45,7 @@ public final class JmapSieve {
     }
 
     static ObjectNode json(SieveScripts.Script script) {
-        return Jmap.object()
+        return JmapJson.object()
                 .put("id", script.id())
                 .put("name", script.name())
                 .put("blobId", ScriptBlobs.id(script))

@@ -9,20 +9,18 @@ import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.jmap.BlobReader;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Ids;
 import org.posthouse.jmap.MailAccount;
 import org.posthouse.jmap.mime.MimeMessage;
+import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.sieve.SieveLimits;
 
 /// A script's source as a blob, which is named by its content.
 public final class ScriptBlobs {
-    public static final String PREFIX = "S";
-
     private ScriptBlobs() {}
 
     static String id(SieveScripts.Script script) {
-        return PREFIX + script.digest();
+        return BlobReader.OF_SCRIPT + script.digest();
     }
 
     public static Optional<MailStore.Body> open(MailAccount account, String blobId) {

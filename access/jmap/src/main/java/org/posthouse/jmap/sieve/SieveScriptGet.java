@@ -4,18 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import org.posthouse.delivery.rules.SieveScripts;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Writing;
-import org.posthouse.jmap.methods.StandardGet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.standard.StandardGet;
 
 /// `SieveScript/get` (RFC 9661 section 2.3).
 record SieveScriptGet() implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments.only("accountId", "ids", "properties"));
+        MailAccount account = call.personal(arguments.only("accountId", "ids", "properties"));
         SieveScripts scripts = JmapSieve.scripts(account);
         List<String> all = scripts.list().stream().map(SieveScripts.Script::id).toList();
         return StandardGet.answer(

@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.delivery.rules.SieveScripts.Script;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.Writing;
-import org.posthouse.jmap.methods.StandardQuery;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.QueryTerms;
+import org.posthouse.jmap.standard.StandardQuery;
 import org.posthouse.mail.UnicodeCasemap;
 
 /// `SieveScript/query` (RFC 9661 section 2.5).
 record SieveScriptQuery() implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) {
-        MailAccount account = Writing.personal(call, StandardQuery.ofQuery(arguments));
+        MailAccount account = call.personal(StandardQuery.ofQuery(arguments));
         SieveScripts scripts = JmapSieve.scripts(account);
         List<String> ids = scripts.list().stream()
-                .filter(StandardQuery.filter(arguments, SieveScriptQuery::condition))
-                .sorted(StandardQuery.sort(arguments, (property, _) -> order(property))
+                .filter(QueryTerms.filter(arguments, SieveScriptQuery::condition))
+                .sorted(QueryTerms.sort(arguments, (property, _) -> order(property))
                         .orElse((_, _) -> 0))
                 .map(Script::id)
                 .toList();
         return StandardQuery.answer(
-                        call, account, arguments, Long.toString(scripts.state()), StandardQuery.Results.of(ids))
+                        call, account, arguments, Long.toString(scripts.state()), QueryTerms.Results.of(ids))
                 .put("canCalculateChanges", false);
     }
 
@@ -41,7 +41,7 @@ record SieveScriptQuery() implements JmapMethod {
                 boolean active = condition.flag(name, false);
                 yield script -> script.active() == active;
             }
-            default -> throw StandardQuery.unsupportedFilter("scripts have no condition " + name);
+            default -> throw QueryTerms.unsupportedFilter("scripts have no condition " + name);
         };
     }
 

@@ -12,16 +12,15 @@ import java.util.function.IntSupplier;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.delivery.rules.SieveScripts.Script;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.MethodException;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.Writing;
-import org.posthouse.jmap.methods.SetAnswer;
-import org.posthouse.jmap.methods.StandardSet;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.MethodException;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.SetAnswer;
+import org.posthouse.jmap.standard.StandardSet;
 
 /// `SieveScript/set` (RFC 9661 section 2.4). All changes of a call are one log entry, together with its answer.
 record SieveScriptSet(Blobs blobs, InstantSource clock, IntSupplier featureLevel) implements JmapMethod {
@@ -33,7 +32,7 @@ record SieveScriptSet(Blobs blobs, InstantSource clock, IntSupplier featureLevel
         StandardSet set = StandardSet.of(arguments, ACTIVATE, DEACTIVATE);
         Optional<String> activate = arguments.text(ACTIVATE);
         boolean deactivate = arguments.flag(DEACTIVATE, false);
-        MailAccount account = Writing.personal(call, arguments);
+        MailAccount account = call.personal(arguments);
         if (call.caller().byCookie()) {
             // A script can forward mail, for which webmail asks for the password again.
             throw new MethodException("forbidden", "changing scripts needs a password or token, not a session cookie");

@@ -4,21 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
-import org.posthouse.jmap.Arguments;
 import org.posthouse.jmap.Blobs;
 import org.posthouse.jmap.Call;
-import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapMethod;
 import org.posthouse.jmap.MailAccount;
-import org.posthouse.jmap.SetError;
-import org.posthouse.jmap.Writing;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
 
 /// `SieveScript/validate` (RFC 9661 section 2.6).
 record SieveScriptValidate(Blobs blobs) implements JmapMethod {
     @Override
     public ObjectNode call(Call call, Arguments arguments) throws IOException {
-        MailAccount account = Writing.personal(call, arguments.only("accountId", "blobId"));
-        ObjectNode answer = Jmap.object().put("accountId", account.id());
+        MailAccount account = call.personal(arguments.only("accountId", "blobId"));
+        ObjectNode answer = JmapJson.object().put("accountId", account.id());
         try {
             SieveScripts.check("script", ScriptBlobs.read(blobs, call, account, arguments.required("blobId")));
             return answer.putNull("error");

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.posthouse.jmap.CountingStore;
-import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.JmapCluster;
 import org.posthouse.jmap.JmapFixture.User;
-import org.posthouse.jmap.JmapLimits;
-import org.posthouse.jmap.JmapMailbox;
 import org.posthouse.jmap.JmapSummaries;
 import org.posthouse.jmap.WritingFixture;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
@@ -59,7 +59,9 @@ class DiskIndexTest extends WritingFixture {
 
     /// At a new owner that fails any request for which it has to load the account.
     private User onDiskOnly(User user) {
-        return fixture.user(user.address(), new Jmap(_ -> 0, Optional::empty, writing, new EmailIndexes(0)));
+        return fixture.user(
+                user.address(),
+                JmapMethods.engine(_ -> 0, Optional::empty, writing, new EmailIndexes(0), JmapCluster.STANDALONE));
     }
 
     private static Action.NewMessage message(int number, int thread, Flags flags, long seconds) {

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.posthouse.jmap.Jmap;
 import org.posthouse.jmap.JmapFixture;
 import org.posthouse.jmap.JmapFixture.User;
-import org.posthouse.jmap.JmapLimits;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.mail.Flags;
 
 class EmailQueryTest {
@@ -118,7 +119,7 @@ class EmailQueryTest {
     @Test
     void searchesAlikeWithTheTextIndexAndWithout() throws InterruptedException {
         FIXTURE.awaitIndexed();
-        User unindexed = FIXTURE.user(USER.address(), new Jmap(_ -> 0, Optional::empty, Jmap.Extension.NONE));
+        User unindexed = FIXTURE.user(USER.address(), JmapMethods.engine(_ -> 0, Optional::empty, Jmap.Extension.NONE));
         for (User user : List.of(USER, unindexed)) {
             check(user, "calculateTotal: " + (user == USER) + ", filter: {%s}", """
                     ba   text: 'invo'

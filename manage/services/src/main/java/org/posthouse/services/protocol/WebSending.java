@@ -3,7 +3,7 @@ package org.posthouse.services.protocol;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.jmap.Sending;
+import org.posthouse.jmap.sending.Sending;
 import org.posthouse.smtp.SenderAddresses;
 import org.posthouse.smtp.SmtpType;
 import org.posthouse.transport.Ways;

@@ -24,16 +24,17 @@ import org.posthouse.cluster.WebResource;
 import org.posthouse.dav.Dav;
 import org.posthouse.feature.ServiceContext;
 import org.posthouse.imap.ImapType;
+import org.posthouse.jmap.Colleagues;
 import org.posthouse.jmap.Jmap;
-import org.posthouse.jmap.Sending;
-import org.posthouse.jmap.SizeLimits;
-import org.posthouse.jmap.Writing;
 import org.posthouse.jmap.contacts.JmapContacts;
 import org.posthouse.jmap.index.EmailIndexes;
+import org.posthouse.jmap.protocol.SizeLimits;
 import org.posthouse.jmap.push.PushGateway;
 import org.posthouse.jmap.push.Pusher;
-import org.posthouse.jmap.sending.Colleagues;
 import org.posthouse.jmap.sending.ScheduledMail;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.scheduling.CalendarScheduler;
@@ -140,7 +141,7 @@ public final class WebType implements ResourceType<ServiceContext>, JmapService.
     private void loadEngine() {
         Writing writing = new Writing(
                 new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
-        try (Jmap jmap = new Jmap(quotas, Optional::empty, writing)) {
+        try (Jmap jmap = JmapMethods.engine(quotas, Optional::empty, writing)) {
             jmap.add(JmapContacts.of(writing.blobs(), image));
         }
     }
@@ -196,7 +197,7 @@ public final class WebType implements ResourceType<ServiceContext>, JmapService.
             writing.blobs().sizes(WebType.this::sizes);
             served = new Served(
                     access.login(context),
-                    new Jmap(
+                    JmapMethods.engine(
                             quotas,
                             () -> imap.texts(name),
                             writing,

@@ -1,0 +1,70 @@
+package org.posthouse.jmap.email;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.jmap.BlobReader;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.mime.HeaderProperty;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.mail.NewField;
+import org.posthouse.mail.NewPart;
+
+/// Makes a message of an Email that a client creates (RFC 8621 section 4.6): the same bytes each time it is asked.
+public final class EmailWriter {
+    private static final List<String> METADATA = List.of("mailboxIds", "keywords", "receivedAt");
+
+    private EmailWriter() {}
+
+    /// @throws SetError if it cannot be written
+    public static NewPart.Content message(Call call, BlobReader reader, String creationId, Arguments email, Instant now)
+            throws IOException {
+        HeaderWriter header = new HeaderWriter();
+        for (Map.Entry<String, JsonNode> each : email.json().properties()) {
+            String name = each.getKey();
+            if (!each.getValue().isNull() && !METADATA.contains(name) && !BodyWriter.PROPERTIES.contains(name)) {
+                HeaderProperty property = Optional.ofNullable(HeaderProperty.NAMED.get(name))
+                        .or(() -> HeaderProperty.parse(name))
+                        .filter(found -> !found.field().toLowerCase(Locale.ROOT).matches("content-(?!language$).*"))
+                        .orElseThrow(() -> SetError.invalid(name, name + " cannot be set"));
+                SetError.checking(name, () -> header.add(property, each.getValue()));
+            }
+        }
+        String seed = call.requestId() + " " + call.index() + " " + creationId;
+        String unique = Ids.digest(seed);
+        BodyWriter.Part body = new BodyWriter(call, reader, email, unique).body();
+        if (body.fields().stream().anyMatch(field -> header.has(field.name()))) {
+            throw SetError.invalid("bodyStructure", "the email has one of these header fields already");
+        }
+        List<NewField> own = body.fields();
+        if (lacks(header, own, "Date")) {
+            header.add(NewField.date("Date", now.atOffset(ZoneOffset.UTC)));
+        }
+        if (lacks(header, own, "Message-ID")) {
+            String id = Ids.digest("id " + seed) + unique + "@" + domain(call, email);
+            header.add(NewField.ids("Message-ID", List.of(id)));
+        }
+        return out -> body.whole().writeMessage(header.fields(), out);
+    }
+
+    private static boolean lacks(HeaderWriter header, List<NewField> ofBody, String name) {
+        return !header.has(name)
+                && ofBody.stream().noneMatch(field -> field.name().equalsIgnoreCase(name));
+    }
+
+    /// The author's, so that mail from an alias does not tell of the user's own domain.
+    private static String domain(Call call, Arguments email) {
+        return Addresses.canonical(email.json().at("/from/0/email").asText())
+                .map(Addresses::asciiDomain)
+                .filter(domain -> domain.matches("[a-z0-9.-]+"))
+                .orElseGet(() -> Addresses.asciiDomain(call.caller().user()));
+    }
+}

@@ -1,0 +1,117 @@
+package org.posthouse.jmap.sending;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.standard.RecordChanges;
+import org.posthouse.mailstore.records.VersionedKind;
+import org.posthouse.mailstore.records.VersionedRecords;
+
+/// A user's identities (RFC 8621 section 6): one for each address that the directory gives or delegates to the user,
+/// which is stored only once it is changed, and those that the user has made.
+public final class Identities {
+    public static final List<String> PROPERTIES =
+            List.of("id", "name", "email", "replyTo", "bcc", "textSignature", "htmlSignature", "mayDelete");
+
+    private static final VersionedKind<ObjectNode> KIND =
+            new VersionedKind<>("jmap/identity/", ObjectNode.class, 1000, 1 << 20);
+
+    private final VersionedRecords<ObjectNode> records;
+    private final Map<String, String> given = new LinkedHashMap<>(); // addresses, by id
+    private final String suffix;
+    private final String user;
+    private final Sending.Profile profile;
+
+    public Identities(MailAccount account, Sending sending) {
+        List<String> addresses = sending.addresses().apply(account.user());
+        addresses.forEach(address -> given.put(id(address), address));
+        this.records = KIND.in(account.store(), account.user());
+        this.user = account.user();
+        this.profile = sending.profiles().apply(user);
+        profile.delegated().keySet().forEach(address -> given.putIfAbsent(id(address), address));
+        this.suffix = suffix(addresses, profile);
+    }
+
+    private static String id(String address) {
+        return "I" + Ids.digest(address);
+    }
+
+    /// The directory keeps no history: when it has changed, clients read all anew.
+    private static String suffix(List<String> addresses, Sending.Profile profile) {
+        return "-"
+                + Ids.digest(String.join(" ", addresses)
+                        + profile.name()
+                        + (profile.delegated().isEmpty() ? "" : profile.delegated()));
+    }
+
+    /// Returns the state of an account's identities without reading them.
+    public static String state(MailAccount account, Sending sending) {
+        return KIND.in(account.store(), account.user()).state()
+                + suffix(
+                        sending.addresses().apply(account.user()),
+                        sending.profiles().apply(account.user()));
+    }
+
+    public String state() {
+        return records.state() + suffix;
+    }
+
+    public VersionedRecords<ObjectNode> records() {
+        return records;
+    }
+
+    public ObjectNode changes(MailAccount account, Arguments arguments) {
+        return RecordChanges.answer(records::since, account, arguments, suffix);
+    }
+
+    public List<String> ids() {
+        List<String> ids = new ArrayList<>(given.keySet());
+        records.keys().stream()
+                .filter(id -> !given.containsKey(id) && find(id).isPresent())
+                .forEach(ids::add);
+        return ids;
+    }
+
+    public Optional<ObjectNode> find(String id) {
+        return given.containsKey(id)
+                ? records.find(id).or(() -> Optional.of(initial(id, given.get(id))))
+                : records.find(id).filter(identity -> identity.get("mayDelete").booleanValue());
+    }
+
+    /// Whether its address is somebody else's.
+    public boolean isDelegated(ObjectNode identity) {
+        return profile.delegated().containsKey(identity.path("email").asText());
+    }
+
+    /// Until the user changes it. A renamed user's own identity keeps its signature and other settings.
+    private ObjectNode initial(String id, String address) {
+        List<String> former = address.equals(user) ? profile.formerly().reversed() : List.of();
+        ObjectNode identity = former.stream()
+                .flatMap(old -> records.find(id(old)).stream())
+                .findFirst()
+                .map(old -> old.deepCopy().put("id", id).put("email", address))
+                .orElseGet(() -> blank(id, address, false));
+        String name = profile.delegated().getOrDefault(address, profile.name());
+        return name.isEmpty() ? identity : identity.put("name", name);
+    }
+
+    /// Returns an identity that has all defaults.
+    public static ObjectNode blank(String id, String address, boolean mayDelete) {
+        return JmapJson.object()
+                .put("id", id)
+                .put("name", "")
+                .put("email", address)
+                .putNull("replyTo")
+                .putNull("bcc")
+                .put("textSignature", "")
+                .put("htmlSignature", "")
+                .put("mayDelete", mayDelete);
+    }
+}

@@ -1,0 +1,188 @@
+package org.posthouse.jmap.sending;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.posthouse.delivery.Answer;
+import org.posthouse.jmap.Call;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.NumberedActions;
+import org.posthouse.jmap.index.Email;
+import org.posthouse.jmap.mime.HeaderProperty;
+import org.posthouse.jmap.mime.Measure;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.Ids;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.jmap.standard.StandardSet;
+import org.posthouse.mail.Headers;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.smtp.Submitter;
+
+/// A message that has passed MAIL and RCPT, with all that makes each attempt to send it the same. Each refusal is a
+/// [SetError] (RFC 8621 section 7.5).
+///
+/// @param client its IP address
+/// @param record the EmailSubmission
+public record NewSubmission(
+        String creationId,
+        String deliveryId,
+        String client,
+        long bodyId,
+        Submitter.Accepted accepted,
+        ObjectNode record) {
+    /// @param delayMax for which it may be held
+    public static NewSubmission check(
+            Call call,
+            MailAccount account,
+            Sending sending,
+            String creationId,
+            ObjectNode json,
+            Instant now,
+            Duration delayMax)
+            throws IOException {
+        StandardSet.requireOnly(json, "identityId", "emailId", "envelope", "undoStatus", "onSend");
+        Arguments given = new Arguments(json);
+        // Only the server sets it, but some clients say what they expect.
+        if (!SetError.reading("undoStatus", () -> given.text("undoStatus"))
+                .orElse("final")
+                .matches("final|pending")) {
+            throw SetError.invalid("undoStatus", "a new submission is pending or final");
+        }
+        Email email = account.email(call.resolve(SetError.reading("emailId", () -> given.required("emailId"))))
+                .orElseThrow(() -> SetError.invalid("emailId", "there is no such email"));
+        Headers header;
+        try (MailStore.Body body = account.store().bodies().open(email.bodyId());
+                InputStream in = body.stream(0, body.length())) {
+            header = Headers.of(in.readNBytes(Headers.BLOCK_BYTES_MAX));
+        }
+        ObjectNode identity = identity(call, new Identities(account, sending), given, header);
+        JsonNode envelope = json.hasNonNull("envelope")
+                ? json.get("envelope")
+                : SubmissionEnvelope.of(header, identity.get("email").textValue());
+        SubmissionEnvelope parsed = SetError.reading("envelope", () -> SubmissionEnvelope.of(envelope));
+        Instant sendAt = SetError.reading("envelope", () -> parsed.sendAt(now, delayMax));
+        Submitter.Accepted accepted = accepted(
+                sending.required(),
+                new Submitter.Client(account.user(), call.caller().client()),
+                parsed,
+                header,
+                email.size());
+        String seed = call.requestId() + " " + call.index() + " " + creationId;
+        String deliveryId = Ids.digest("delivery " + seed) + Ids.digest(seed);
+        ObjectNode record = JmapJson.object()
+                .put("id", "S" + deliveryId)
+                .put("identityId", identity.get("id").textValue())
+                .put("emailId", email.id())
+                .put("threadId", email.threadId())
+                .put("sendAt", sendAt.toString())
+                .put("undoStatus", sendAt.isAfter(now) ? "pending" : "final")
+                .putNull("deliveryStatus")
+                .set("envelope", envelope);
+        List.of("dsnBlobIds", "mdnBlobIds").forEach(record::putArray);
+        String client = call.caller().client().getHostAddress().replaceAll("%.*", "");
+        return new NewSubmission(creationId, deliveryId, client, email.bodyId(), accepted, record);
+    }
+
+    /// If the client names none: that of the From address, or else the user's main one.
+    private static ObjectNode identity(Call call, Identities identities, Arguments given, Headers header) {
+        Optional<String> named = SetError.reading("identityId", () -> given.text("identityId"));
+        if (named.isPresent()) {
+            return identities
+                    .find(call.resolve(named.get()))
+                    .orElseThrow(() -> SetError.invalid("identityId", "there is no such identity"));
+        }
+        String from = HeaderProperty.NAMED.get("from").of(header).at("/0/email").asText();
+        List<ObjectNode> all = identities.ids().stream()
+                .flatMap(id -> identities.find(id).stream())
+                .toList();
+        return all.stream()
+                .filter(identity -> identity.get("email").textValue().equalsIgnoreCase(from))
+                .findFirst()
+                .orElse(all.getFirst());
+    }
+
+    private static Submitter.Accepted accepted(
+            Submitter submitter, Submitter.Client client, SubmissionEnvelope envelope, Headers header, long size) {
+        int recipientsMax = submitter.options().recipientsMax();
+        if (envelope.to().isEmpty()) {
+            throw new SetError("noRecipients", "the message is for nobody");
+        }
+        if (envelope.to().size() > recipientsMax) {
+            throw new SetError("tooManyRecipients", "more than " + recipientsMax + " recipients")
+                    .with("maxRecipients", recipientsMax);
+        }
+        return switch (submitter.check(client, envelope.from(), envelope.to(), header, size)) {
+            case Submitter.Accepted accepted -> accepted;
+            case Submitter.AuthorRefused(Answer answer) ->
+                throw isForbidden(answer) ? new SetError("forbiddenFrom", answer.text()) : refusal(submitter, answer);
+            case Submitter.SenderRefused(Answer answer)
+            when isForbidden(answer) -> throw new SetError("forbiddenMailFrom", answer.text());
+            case Submitter.SenderRefused(Answer answer) ->
+                throw answer.temporary() || answer.code() == 552
+                        ? refusal(submitter, answer)
+                        : SetError.invalid("envelope", answer.text());
+            case Submitter.RecipientsRefused(var answers) ->
+                throw new SetError(
+                                "invalidRecipients",
+                                answers.entrySet().stream()
+                                        .map(each -> each.getKey() + ": "
+                                                + each.getValue().text())
+                                        .collect(Collectors.joining("; ")))
+                        .with("invalidRecipients", answers.keySet());
+        };
+    }
+
+    private static boolean isForbidden(Answer answer) {
+        return answer.enhanced().equals("5.7.1");
+    }
+
+    private static SetError refusal(Submitter submitter, Answer answer) {
+        return answer.code() == 552
+                ? Measure.tooLarge(submitter.sizeBytesMax())
+                : new SetError(
+                        answer.enhanced().startsWith("5.6.") ? "invalidEmail" : "forbiddenToSend", answer.text());
+    }
+
+    /// The store keeps the body for an hour, also of an email that was destroyed meanwhile.
+    public void send(MailAccount account, Sending sending, NumberedActions steps) throws IOException {
+        if (steps.resumed() && sending.submitter().get().isEmpty()) {
+            // An heir's SMTP may be opened after its JMAP, and the message may have left.
+            throw new StoreException(StoreException.Kind.NOT_OPEN, "SMTP is not open here yet");
+        }
+        Submitter submitter = sending.required();
+        // After a move, the plan's id means another body.
+        long current = account.email(record.get("emailId").textValue())
+                .map(Email::bodyId)
+                .orElse(bodyId);
+        Answer answer;
+        try (MailStore.Body body = account.store().bodies().open(current);
+                InputStream in = body.stream(0, body.length())) {
+            steps.begin();
+            answer = submitter.send(
+                    new Submitter.Client(account.user(), InetAddress.ofLiteral(client)),
+                    accepted,
+                    deliveryId,
+                    Instant.parse(record.get("sendAt").textValue()),
+                    in);
+        } catch (StoreException e) {
+            throw SetError.of(e);
+        }
+        if (answer.temporary()
+                && (steps.resumed() || account.store().deliveries().reached(0, deliveryId))) {
+            // It may have left all the same, and who hears "not sent" sends it again.
+            throw new StoreException(StoreException.Kind.UNKNOWN, answer.text());
+        }
+        if (!answer.positive()) {
+            throw refusal(submitter, answer);
+        }
+    }
+}

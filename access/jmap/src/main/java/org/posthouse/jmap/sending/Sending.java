@@ -1,0 +1,38 @@
+package org.posthouse.jmap.sending;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.posthouse.jmap.protocol.SetError;
+import org.posthouse.smtp.Submitter;
+
+/// How a virtual server's users send mail.
+///
+/// @param addresses of a user: the user's own, then the aliases that lead there
+/// @param submitter empty if the virtual server has no SMTP
+public record Sending(
+        Function<String, List<String>> addresses,
+        Supplier<Optional<Submitter>> submitter,
+        Function<String, Profile> profiles) {
+    /// What the directory contributes to a user's identities.
+    ///
+    /// @param formerly the user's addresses before renames, oldest first
+    /// @param delegated the names that go with the addresses that the user has as a delegate, by address
+    /// @param enabled whether the user may log in
+    public record Profile(String name, List<String> formerly, Map<String, String> delegated, boolean enabled) {
+        /// The profile of somebody whom the directory does not know.
+        public static final Profile NONE = new Profile("", List.of(), Map.of(), false);
+    }
+
+    /// Sends for users who have no display names.
+    public Sending(Function<String, List<String>> addresses, Supplier<Optional<Submitter>> submitter) {
+        this(addresses, submitter, _ -> Profile.NONE);
+    }
+
+    /// @throws SetError `forbiddenToSend`
+    public Submitter required() {
+        return submitter.get().orElseThrow(() -> new SetError("forbiddenToSend", "this server sends no mail"));
+    }
+}

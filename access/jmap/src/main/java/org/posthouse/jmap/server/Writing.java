@@ -1,0 +1,137 @@
+package org.posthouse.jmap.server;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.delivery.Vacation;
+import org.posthouse.jmap.BlobReader;
+import org.posthouse.jmap.Blobs;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.JmapMethod;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.Uploads;
+import org.posthouse.jmap.methods.BlobGet;
+import org.posthouse.jmap.methods.BlobLookup;
+import org.posthouse.jmap.methods.BlobUpload;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.SizeLimits;
+import org.posthouse.jmap.sending.Identities;
+import org.posthouse.jmap.sending.ScheduledMail;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.sending.Submissions;
+import org.posthouse.jmap.sieve.JmapSieve;
+import org.posthouse.jmap.sieve.ScriptBlobs;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.wire.TrustedClock;
+
+/// The part of JMAP that writes and sends mail, for one virtual server.
+public final class Writing implements Jmap.Extension {
+    private final Sending sending;
+    private final InstantSource clock;
+    private final Blobs blobs;
+    private final ScheduledMail scheduled;
+    private final IntSupplier featureLevel;
+
+    /// Serves a cluster whose nodes all have this release.
+    public Writing(Sending sending, InstantSource clock) {
+        this(sending, clock, () -> ClusterImage.FEATURE_LEVEL);
+    }
+
+    public Writing(Sending sending, InstantSource clock, IntSupplier featureLevel) {
+        this.featureLevel = featureLevel;
+        this.sending = sending;
+        this.clock = clock;
+        Uploads uploads = new Uploads(clock);
+        this.blobs = new Blobs(uploads);
+        this.scheduled = new ScheduledMail(sending, uploads, TrustedClock.steady(clock), featureLevel);
+    }
+
+    public ScheduledMail scheduled() {
+        return scheduled;
+    }
+
+    /// Uploads and downloads.
+    public Blobs blobs() {
+        return blobs;
+    }
+
+    @Override
+    public Optional<Blobs> offeredBlobs() {
+        return Optional.of(blobs);
+    }
+
+    @Override
+    public Optional<MailStore.Body> blob(MailAccount account, String blobId) {
+        return blobId.startsWith(BlobReader.OF_SCRIPT) ? ScriptBlobs.open(account, blobId) : Optional.empty();
+    }
+
+    @Override
+    public SizeLimits sizes() {
+        return blobs.sizes();
+    }
+
+    @Override
+    public Map<String, JmapMethod> methods() {
+        return JmapMethods.writing(blobs, sending, scheduled, clock, featureLevel);
+    }
+
+    @Override
+    public Map<String, ObjectNode> capabilities() {
+        return Map.of(
+                Jmap.SUBMISSION,
+                JmapJson.object(),
+                Jmap.VACATION,
+                JmapJson.object(),
+                Jmap.BLOB,
+                JmapJson.object(),
+                Jmap.SIEVE,
+                JmapJson.object().put("implementation", "Posthouse"));
+    }
+
+    @Override
+    public Map<String, ObjectNode> accountCapabilities(MailAccount account) {
+        ObjectNode blob = JmapJson.object()
+                .put("maxSizeBlobSet", sizes().uploadBytesMax())
+                .put("maxDataSources", BlobUpload.SOURCES_MAX);
+        BlobLookup.TYPES.forEach(blob.putArray("supportedTypeNames")::add);
+        BlobGet.DIGESTS.forEach(blob.putArray("supportedDigestAlgorithms")::add);
+        long delayMax = scheduled.delayMax().toSeconds();
+        ObjectNode submission = JmapJson.object().put("maxDelayedSend", delayMax);
+        ObjectNode extensions = submission.putObject("submissionExtensions");
+        List.of("DSN", "REQUIRETLS").forEach(extensions::putArray);
+        if (delayMax > 0) {
+            // Without the latest date of RFC 4865, which would change the session all the time.
+            extensions.putArray("FUTURERELEASE").add(Long.toString(delayMax));
+        }
+        Map<String, ObjectNode> offered = new HashMap<>(Map.of(Jmap.BLOB, blob));
+        if (account.personal()) {
+            offered.put(Jmap.SUBMISSION, submission);
+            offered.put(Jmap.VACATION, JmapJson.object());
+            if (featureLevel.getAsInt() >= ClusterImage.RULES_LEVEL) {
+                offered.put(Jmap.SIEVE, JmapSieve.accountCapability());
+            }
+        }
+        return offered;
+    }
+
+    @Override
+    public Map<String, String> states(MailAccount account) {
+        return account.personal()
+                ? Map.of(
+                        "Identity",
+                        Identities.state(account, sending),
+                        "EmailSubmission",
+                        Submissions.state(account),
+                        "SieveScript",
+                        Long.toString(JmapSieve.scripts(account).state()),
+                        "VacationResponse",
+                        Long.toString(
+                                Vacation.of(account.store(), account.user()).version()))
+                : Map.of();
+    }
+}

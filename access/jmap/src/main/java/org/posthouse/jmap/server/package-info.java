@@ -1,0 +1,2 @@
+/// Assembles the JMAP of a virtual server. [JmapMethods] lists the methods.
+package org.posthouse.jmap.server;

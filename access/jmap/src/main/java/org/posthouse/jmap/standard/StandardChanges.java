@@ -1,0 +1,64 @@
+package org.posthouse.jmap.standard;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.posthouse.jmap.MailAccount;
+import org.posthouse.jmap.protocol.Arguments;
+import org.posthouse.jmap.protocol.ChangeKind;
+import org.posthouse.jmap.protocol.JmapJson;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.MethodException;
+
+/// What all `/changes` methods share (RFC 8620 section 5.2).
+///
+/// One mod-sequence can cover more records than a client takes at once. So a state between two answers is
+/// `from~to~id`: the changes from one state to another, up to that id.
+public final class StandardChanges {
+    private StandardChanges() {}
+
+    /// Compares two states.
+    public interface Difference {
+        /// Returns what became of each record, by id.
+        SortedMap<String, ChangeKind> between(String from, String to) throws IOException;
+    }
+
+    /// The response.
+    public static ObjectNode answer(MailAccount account, Arguments arguments, String now, Difference difference)
+            throws IOException {
+        String since = arguments.only("accountId", "sinceState", "maxChanges").required("sinceState");
+        long max = Math.min(JmapLimits.IDS_MAX, arguments.unsigned("maxChanges").orElse(Long.MAX_VALUE));
+        if (max == 0) {
+            throw MethodException.invalid("maxChanges must be above 0");
+        }
+        String[] span = since.split("~", 3);
+        if (span.length < 3) {
+            span = new String[] {since, now, ""};
+        }
+        ObjectNode answer = JmapJson.object().put("accountId", account.id()).put("oldState", since);
+        List<ArrayNode> lists =
+                List.of(answer.putArray("created"), answer.putArray("updated"), answer.putArray("destroyed"));
+        String state = span[1];
+        String last = span[2];
+        int count = 0;
+        for (Map.Entry<String, ChangeKind> change :
+                difference.between(span[0], span[1]).tailMap(last + "\0").entrySet()) {
+            if (count++ == max) {
+                state = String.join("~", span[0], span[1], last);
+                break;
+            }
+            last = change.getKey();
+            lists.get(
+                            switch (change.getValue()) {
+                                case CREATED -> 0;
+                                case UPDATED -> 1;
+                                case DESTROYED -> 2;
+                            })
+                    .add(last);
+        }
+        return answer.put("newState", state).put("hasMoreChanges", !state.equals(now));
+    }
+}
