@@ -12,7 +12,6 @@
     <dependency><groupId>org.posthouse</groupId><artifactId>login</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>resources</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
-    <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>directory</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>imap</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>smtp</artifactId></dependency>

@@ -20,12 +20,14 @@ import org.posthouse.agent.AgentNode;
 import org.posthouse.agent.NodeAgent;
 import org.posthouse.agent.NodeSettings;
 import org.posthouse.agent.OwnershipAuthority;
+import org.posthouse.backup.RestoreGate;
 import org.posthouse.cluster.Certificates;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.compliance.ComplianceFeature;
 import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.ClusterOutgoing;
 import org.posthouse.delivery.DeliveryFeature;
@@ -107,14 +109,12 @@ import org.posthouse.services.scanning.ContentScanners;
 import org.posthouse.services.scanning.Quarantines;
 import org.posthouse.services.scanning.ScanFileService;
 import org.posthouse.services.scanning.SpamLearning;
-import org.posthouse.services.store.ComplianceService;
 import org.posthouse.services.store.FolderService;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.services.store.NodeImports;
 import org.posthouse.services.store.NodeMoves;
 import org.posthouse.services.store.NodeServers;
 import org.posthouse.services.store.OldServers;
-import org.posthouse.services.store.RestoreGate;
 import org.posthouse.services.store.ScriptService;
 import org.posthouse.services.store.UidlService;
 import org.posthouse.session.ClientAccess;
@@ -282,6 +282,7 @@ public final class NodeProcess {
         incoming.register(services);
         services.register(HostPermits.KIND, LinkServices::nodes, egress.permits());
         more.apply(node).forEach(features::add);
+        features.add(new ComplianceFeature(node, imap::texts));
         features.offerCalls(services);
         NodeAgent started = NodeAgent.start(settings(identity, services), types(web, transport));
         agent.complete(started);
@@ -362,7 +363,6 @@ public final class NodeProcess {
         NodeServers.start(stores, started, services);
         services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started, stores));
         services.register(ScriptService.KIND, LinkServices::nodesAndFullOperators, new ScriptService(started));
-        new ComplianceService(started, imap).start(services);
         new NodeMoves(started).start(services);
     }
 

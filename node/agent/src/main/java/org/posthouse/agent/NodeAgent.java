@@ -257,7 +257,6 @@ public final class NodeAgent implements AutoCloseable {
         duties.start();
         checks.start();
         validation.start();
-        RemovedMail removed = new RemovedMail(servers, cluster);
         RecoveredMail recovered = new RecoveredMail(servers, cluster, links, settings.services());
         var unused = timer.scheduleWithFixedDelay(
                 () -> {
@@ -265,7 +264,6 @@ public final class NodeAgent implements AutoCloseable {
                         hosted.tick(Retentions.of(image(), heartbeats.facts(), hosted.name()));
                         hosted.cover(image(), heartbeats.peers());
                     });
-                    removed.tick(image());
                     recovered.tick(image());
                     farCopies.observe(
                             image(), heartbeats.facts(), TrustedClock.system().millis());

@@ -6,24 +6,24 @@ import org.posthouse.jobs.JobRunner;
 public final class ComplianceJobs {
     private static final String REMOVALS = "removals";
 
-    final ComplianceHost host;
+    final OwnedServer server;
     final HoldKeeper holds;
     final MailRemovals removals;
     private final RetentionSweep sweep;
     private final DeletedItemSweep items;
     private final JobRunner runner;
 
-    public ComplianceJobs(ComplianceHost host, JobRunner runner) {
-        this.host = host;
-        this.holds = new HoldKeeper(host);
-        this.removals = new MailRemovals(host);
-        this.sweep = new RetentionSweep(host);
-        this.items = new DeletedItemSweep(host);
+    ComplianceJobs(OwnedServer server, JobRunner runner) {
+        this.server = server;
+        this.holds = new HoldKeeper(server);
+        this.removals = new MailRemovals(server);
+        this.sweep = new RetentionSweep(server);
+        this.items = new DeletedItemSweep(server);
         this.runner = runner;
     }
 
     /// Starts what is due; to be called about every second.
-    public void tick() {
+    void tick() {
         runner.offer("holds", holds);
         runner.offer("retention", sweep);
         runner.offer("deleted-items", items);

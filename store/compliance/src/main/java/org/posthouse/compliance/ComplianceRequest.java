@@ -40,7 +40,7 @@ public sealed interface ComplianceRequest<R> {
             implements ComplianceRequest<DeletedItems.Page> {
         @Override
         public DeletedItems.Page run(ComplianceJobs jobs) {
-            UserCollections collections = jobs.host.collections(storedAs);
+            UserCollections collections = jobs.server.collections(storedAs);
             DeletedItems.Page page = new DeletedItems(collections).list(filter, from);
             collections.confirm();
             return page;
@@ -52,7 +52,7 @@ public sealed interface ComplianceRequest<R> {
             implements ComplianceRequest<Integer> {
         @Override
         public Integer run(ComplianceJobs jobs) {
-            return new DeletedItems(jobs.host.collections(storedAs)).restore(id, items, quotaBytes);
+            return new DeletedItems(jobs.server.collections(storedAs)).restore(id, items, quotaBytes);
         }
     }
 
@@ -61,9 +61,9 @@ public sealed interface ComplianceRequest<R> {
             implements ComplianceRequest<RetentionPreview.Page> {
         @Override
         public RetentionPreview.Page run(ComplianceJobs jobs) {
-            var rules = new RetentionRules(Stream.concat(RetentionRule.all(jobs.host.image()), changes.stream()));
-            return new RetentionPreview(rules, jobs.host.seconds() + TimeUnit.DAYS.toSeconds(daysAhead))
-                    .page(jobs.host, users, from);
+            var rules = new RetentionRules(Stream.concat(RetentionRule.all(jobs.server.image()), changes.stream()));
+            return new RetentionPreview(rules, jobs.server.seconds() + TimeUnit.DAYS.toSeconds(daysAhead))
+                    .page(jobs.server, users, from);
         }
     }
 
@@ -72,7 +72,7 @@ public sealed interface ComplianceRequest<R> {
             implements ComplianceRequest<MailSearch.Page> {
         @Override
         public MailSearch.Page run(ComplianceJobs jobs) {
-            return new MailSearch(jobs.host, query).page(users, held, from);
+            return new MailSearch(jobs.server, query).page(users, held, from);
         }
     }
 
@@ -80,7 +80,7 @@ public sealed interface ComplianceRequest<R> {
             implements ComplianceRequest<MailRemoval.Summary[]> {
         @Override
         public MailRemoval.Summary[] run(ComplianceJobs jobs) {
-            jobs.start(new MailRemoval.Order(id, by, jobs.host.seconds(), users, query, permanent));
+            jobs.start(new MailRemoval.Order(id, by, jobs.server.seconds(), users, query, permanent));
             return jobs.removals.summaries();
         }
     }

@@ -14,24 +14,24 @@ final class DeletedItemSweep implements BackgroundJob {
     private static final Duration PAUSE = Duration.ofMinutes(1);
     private static final int BATCHES_MAX = 100;
 
-    private final ComplianceHost host;
+    private final OwnedServer server;
 
-    DeletedItemSweep(ComplianceHost host) {
-        this.host = host;
+    DeletedItemSweep(OwnedServer server) {
+        this.server = server;
     }
 
     @Override
     public Duration run() {
-        ClusterImage image = host.image();
+        ClusterImage image = server.image();
         Retention retention = new Retention(
                 Duration.ofDays(image.settings().get(MailSettings.UNDELETE_DAYS)),
                 (long) image.settings().get(MailSettings.UNDELETE_GIGABYTES) << 30,
                 0);
         int batches = 0;
-        for (String user : DeletedItems.users(host.store())) {
-            boolean awaitsHold = LegalHolds.has(image, user) && !HeldItems.hasBegun(host.store(), user);
-            if (!awaitsHold && !host.store().numbers().hasLeft(user)) {
-                DeletedItems deleted = new DeletedItems(host.collections(user));
+        for (String user : DeletedItems.users(server.store())) {
+            boolean awaitsHold = LegalHolds.has(image, user) && !HeldItems.hasBegun(server.store(), user);
+            if (!awaitsHold && !server.store().numbers().hasLeft(user)) {
+                DeletedItems deleted = new DeletedItems(server.collections(user));
                 while (deleted.expire(retention)) {
                     if (++batches == BATCHES_MAX) {
                         return Duration.ZERO;

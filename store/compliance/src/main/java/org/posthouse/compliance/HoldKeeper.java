@@ -25,28 +25,28 @@ import org.posthouse.mailstore.records.Records;
 final class HoldKeeper implements BackgroundJob {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
-    private final ComplianceHost host;
+    private final OwnedServer server;
     private final Records<String> states;
 
-    HoldKeeper(ComplianceHost host) {
-        this.host = host;
-        this.states = HeldMail.STATES.in(host.store());
+    HoldKeeper(OwnedServer server) {
+        this.server = server;
+        this.states = HeldMail.STATES.in(server.store());
     }
 
     /// When it returns, all holds are in force. Earlier deletions may need more runs.
     @Override
     public synchronized Duration run() throws IOException {
-        if (pending(host.image()).isEmpty()) {
+        if (pending(server.image()).isEmpty()) {
             return PAUSE;
         }
-        ClusterImage image = host.newestImage();
+        ClusterImage image = server.newestImage();
         for (String user : pending(image)) {
             if (!LegalHolds.has(image, user)) {
-                LegalHold found = new LegalHold("recovered from the store", "", host.seconds());
+                LegalHold found = new LegalHold("recovered from the store", "", server.seconds());
                 submit(LegalHold.TABLE.put(user, found).ifUnchanged(image.registry()));
             } else if (ended(image, user)
                     && submit(LegalHold.ENDS.put(user, LegalHold.ENDING).ifUnchanged(image.registry()))) {
-                HeldItems.end(host.collections(user));
+                HeldItems.end(server.collections(user));
                 submit(LegalHold.TABLE.remove(user).ifUnchanged(image.registry()), LegalHold.ENDS.remove(user));
             } else {
                 apply(user);
@@ -66,39 +66,39 @@ final class HoldKeeper implements BackgroundJob {
                         held(image)
                                 .filter(user -> ended(image, user)
                                         || !states.get(user).equals(Optional.of(HeldMail.COMPLETE))
-                                        || !HeldItems.hasBegun(host.store(), user)))
+                                        || !HeldItems.hasBegun(server.store(), user)))
                 .toList();
     }
 
     private Stream<String> held(ClusterImage image) {
         return image.registry().table(LegalHolds.TABLE).keySet().stream().filter(key -> UserSet.stored(image, key)
-                .filter(user -> user.virtualServer().equals(host.group()))
+                .filter(user -> user.virtualServer().equals(server.group()))
                 .isPresent());
     }
 
     private boolean ended(ClusterImage image, String user) {
-        return LegalHold.ENDS.get(image, user).orElse(Long.MAX_VALUE) <= host.earliestSeconds();
+        return LegalHold.ENDS.get(image, user).orElse(Long.MAX_VALUE) <= server.earliestSeconds();
     }
 
     private boolean submit(Write... writes) throws IOException {
-        return host.submit(UpdateRegistry.of("", writes));
+        return server.submit(UpdateRegistry.of("", writes));
     }
 
     private void apply(String user) {
-        Action.Done _ = host.store().execute(CommandId.NONE, new Action.SetHold(user, true), Records.DEADLINE);
-        if (!HeldItems.hasBegun(host.store(), user)) {
-            HeldItems.begin(host.collections(user));
+        Action.Done _ = server.store().execute(CommandId.NONE, new Action.SetHold(user, true), Records.DEADLINE);
+        if (!HeldItems.hasBegun(server.store(), user)) {
+            HeldItems.begin(server.collections(user));
         }
     }
 
     /// The preserved mail, by stored name.
     Map<String, Usage> usage() {
-        return byUser(user -> host.store().users().usage(HeldMail.account(user)));
+        return byUser(user -> server.store().users().usage(HeldMail.account(user)));
     }
 
     /// The same for events, tasks and contacts.
     Map<String, Usage> itemUsage() {
-        return byUser(user -> HeldItems.usage(host.store(), user));
+        return byUser(user -> HeldItems.usage(server.store(), user));
     }
 
     private Map<String, Usage> byUser(Function<String, Usage> usage) {

@@ -24,7 +24,7 @@ import org.posthouse.mailstore.records.StoredJob;
 /// Runs a virtual server's removals. A step removes what the previous one stored, under fixed command ids, so the next
 /// owner repeats it with the same result and count.
 final class MailRemovals implements BackgroundJob {
-    private static final RecordKind<MailRemoval> KIND =
+    static final RecordKind<MailRemoval> KIND =
             RecordKind.ofServer("mail-removals", RecordCodec.json(MailRemoval.class), RecordLifetime.TRANSIENT);
     private static final int RUNNING_MAX = 10;
     private static final int FINISHED_MAX = 50;
@@ -33,12 +33,12 @@ final class MailRemovals implements BackgroundJob {
     /// Users move mail behind the scan, so a pass that found some is followed by another.
     private static final int PASSES_MAX = 3;
 
-    private final ComplianceHost host;
+    private final OwnedServer server;
     private final Records<MailRemoval> records;
 
-    MailRemovals(ComplianceHost host) {
-        this.host = host;
-        this.records = KIND.in(host.store());
+    MailRemovals(OwnedServer server) {
+        this.server = server;
+        this.records = KIND.in(server.store());
     }
 
     private StoredJob<MailRemoval> job(String id) {
@@ -103,7 +103,7 @@ final class MailRemovals implements BackgroundJob {
         for (var folder : job.pending().entrySet()) {
             var id = new CommandId(new UUID(Long.parseLong(order.id(), 16), ++slot), job.step(), job.step() - 1);
             count += remove(
-                    host.store(),
+                    server.store(),
                     id,
                     new Action.Remove(folder.getKey(), UidSet.parse(folder.getValue()), !order.permanent()));
         }
@@ -122,7 +122,7 @@ final class MailRemovals implements BackgroundJob {
                             0,
                             0);
         }
-        MailSearch.Page page = new MailSearch(host, order.query()).page(order.users(), false, job.position());
+        MailSearch.Page page = new MailSearch(server, order.query()).page(order.users(), false, job.position());
         Map<Long, UidSet.Builder> found = new HashMap<>();
         for (MailSearch.Hit hit : page.hits()) {
             if (Math.min(hit.item().dateSeconds(), hit.item().savedSeconds()) <= order.seconds()) {

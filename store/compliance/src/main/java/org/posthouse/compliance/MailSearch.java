@@ -26,7 +26,7 @@ public final class MailSearch extends PagedScan {
     private static final int HIT_COST = 50;
     private static final int OPEN_COST = 10;
 
-    private final ComplianceHost host;
+    private final OwnedServer server;
     private final MailQuery query;
     private final List<FieldTest> fields = new ArrayList<>();
     private final List<SoughtText> texts;
@@ -49,26 +49,27 @@ public final class MailSearch extends PagedScan {
     /// @param unreadable messages that were skipped because they are damaged on this node
     public record Page(List<Hit> hits, int unreadable, ScanPosition next) {}
 
-    MailSearch(ComplianceHost host, MailQuery query) {
-        this.host = host;
+    MailSearch(OwnedServer server, MailQuery query) {
+        this.server = server;
         this.query = query;
         for (MailQuery.Field field : query.fields()) {
             Needle needle = new Needle(field.text());
-            fields.add(new FieldTest(field.names(), needle, new SoughtText(needle, host.texts(), () -> {})));
+            fields.add(new FieldTest(
+                    field.names(), needle, new SoughtText(needle, server.index().get(), () -> {})));
         }
         texts = query.texts().stream()
-                .map(text -> new SoughtText(new Needle(text), host.texts(), () -> {}))
+                .map(text -> new SoughtText(new Needle(text), server.index().get(), () -> {}))
                 .toList();
     }
 
     Page page(UserSet users, boolean held, ScanPosition from) {
-        ScanPosition next = scan(host, users.users(host.image(), true), held, from);
+        ScanPosition next = scan(server, users.users(server.image(), true), held, from);
         return new Page(hits, unreadable, next);
     }
 
     /// The address, or the stored name of a removed user whose address was reused.
     private String nameOf(User user) {
-        DirectoryImage directory = host.image().directory();
+        DirectoryImage directory = server.image().directory();
         User latest = Optional.ofNullable(directory.users().get(user.address()))
                 .or(() -> directory.removed(user.address()).map(DirectoryImage.Removed::user))
                 .orElse(user);
@@ -98,7 +99,7 @@ public final class MailSearch extends PagedScan {
             return true;
         }
         spend(OPEN_COST);
-        try (OpenMessage message = new OpenMessage(host.store().bodies(), item.bodyId())) {
+        try (OpenMessage message = new OpenMessage(server.store().bodies(), item.bodyId())) {
             if (matches(message, item)) {
                 spend(HIT_COST);
                 hits.add(new Hit(

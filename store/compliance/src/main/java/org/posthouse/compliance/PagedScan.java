@@ -33,15 +33,15 @@ abstract class PagedScan {
     }
 
     /// @param held whether to include what legal holds have preserved
-    final ScanPosition scan(ComplianceHost host, Stream<User> users, boolean held, ScanPosition from) {
+    final ScanPosition scan(OwnedServer server, Stream<User> users, boolean held, ScanPosition from) {
         SortedMap<String, User> accounts = new TreeMap<>();
-        users.filter(user -> user.virtualServer().equals(host.group())).forEach(user -> {
+        users.filter(user -> user.virtualServer().equals(server.group())).forEach(user -> {
             accounts.put(user.storedAs(), user);
-            if (held && LegalHolds.has(host.image(), user.storedAs())) {
+            if (held && LegalHolds.has(server.image(), user.storedAs())) {
                 accounts.put(HeldMail.account(user.storedAs()), user);
             }
         });
-        AccountScan scan = new AccountScan(host.store().source());
+        AccountScan scan = new AccountScan(server.store().source());
         for (var each : accounts.tailMap(from.account()).entrySet()) {
             String account = each.getKey();
             ScanPosition start = account.equals(from.account()) ? from : new ScanPosition(account, 0, 0);

@@ -36,10 +36,10 @@ public final class RetentionPreview extends PagedScan {
         this.seconds = seconds;
     }
 
-    Page page(ComplianceHost host, UserSet users, ScanPosition from) {
-        ClusterImage image = host.image();
+    Page page(OwnedServer server, UserSet users, ScanPosition from) {
+        ClusterImage image = server.image();
         ScanPosition next =
-                scan(host, users.users(image, false).filter(user -> !MovingUsers.there(image, user)), false, from);
+                scan(server, users.users(image, false).filter(user -> !MovingUsers.there(image, user)), false, from);
         return new Page(List.copyOf(found.values()), next);
     }
 

@@ -30,31 +30,31 @@ final class RetentionSweep implements BackgroundJob {
     private static final int RUN_ROWS_MAX = 10_000;
     private static final long VISIT_EVERY_SECONDS_MIN = 3600;
 
-    private final ComplianceHost host;
+    private final OwnedServer server;
     private final AccountScan scan;
     private final Map<String, NextVisit> visits = new HashMap<>();
     private long rowsRead;
 
     private record NextVisit(List<RetentionRule> rules, long seconds) {}
 
-    RetentionSweep(ComplianceHost host) {
-        this.host = host;
-        this.scan = new AccountScan(host.store().source());
+    RetentionSweep(OwnedServer server) {
+        this.server = server;
+        this.scan = new AccountScan(server.store().source());
     }
 
     @Override
     public Duration run() {
-        ClusterImage image = host.image();
+        ClusterImage image = server.image();
         RetentionRules rules = new RetentionRules(RetentionRule.all(image));
         rowsRead = 0;
         if (rules.isEmpty()) {
             visits.clear();
             return PAUSE;
         }
-        long now = host.earliestSeconds();
+        long now = server.earliestSeconds();
         for (User user : image.directory().users().values()) {
             // Deleting from the copy of an account that is still elsewhere would work against its import.
-            List<RetentionRule> own = user.virtualServer().equals(host.group()) && !MovingUsers.there(image, user)
+            List<RetentionRule> own = user.virtualServer().equals(server.group()) && !MovingUsers.there(image, user)
                     ? rules.of(user)
                     : List.of();
             NextVisit next = visits.get(user.storedAs());
@@ -80,7 +80,7 @@ final class RetentionSweep implements BackgroundJob {
                 .mapToLong(rule -> now + TimeUnit.DAYS.toSeconds(rule.days()))
                 .min()
                 .orElse(Long.MAX_VALUE);
-        Instant latest = host.clock().instant();
+        Instant latest = server.clock().instant();
         List<Folder> folders = scan.folders(user.storedAs());
         Map<Long, RetentionRule> ruled = rules.of(user, folders);
         rowsRead += folders.size();
@@ -107,7 +107,7 @@ final class RetentionSweep implements BackgroundJob {
                     continue;
                 }
                 long count = MailRemovals.remove(
-                        host.store(), CommandId.NONE, new Action.Remove(folder.id(), UidSet.of(expired), true));
+                        server.store(), CommandId.NONE, new Action.Remove(folder.id(), UidSet.of(expired), true));
                 LOG.info(
                         "Retention deleted {} messages of {} (rule {}, {} days).",
                         count,

@@ -41,7 +41,7 @@ final class HeldItemsTest {
     }
 
     private void change(Consumer<CollectionChange> make) {
-        host.collections(ANN.storedAs()).change(UUID.randomUUID().toString(), change -> {
+        host.server().collections(ANN.storedAs()).change(UUID.randomUUID().toString(), change -> {
             make.accept(change);
             return 0;
         });
@@ -84,7 +84,7 @@ final class HeldItemsTest {
 
         host.submit(new UpdateRegistry(new LegalHold("case", "me", 1).place(host.image(), ANN), ""));
         host.passDays(15);
-        new DeletedItemSweep(host).run(); // before the store has the hold
+        new DeletedItemSweep(host.server()).run(); // before the store has the hold
         host.jobs().tick();
         put("meeting", "second");
         put("meeting", "third");

@@ -39,7 +39,7 @@ final class MailRemovalsTest {
                 Long.MAX_VALUE,
                 0,
                 Set.of());
-        MailRemovals removals = new MailRemovals(host);
+        MailRemovals removals = new MailRemovals(host.server());
         removals.start(new MailRemoval.Order(id, "me", host.seconds(), UserSet.of("example.org"), query, true));
         return removals;
     }

@@ -49,7 +49,7 @@ final class RetentionSweepTest {
             host.add(ANN, folder, 1, "x");
             host.add(BOB, folder, 1, "x");
         }
-        RetentionSweep sweep = new RetentionSweep(host);
+        RetentionSweep sweep = new RetentionSweep(host.server());
         assertThat(after(40, sweep)).hasSize(7);
         rule("*", "\\trash", 30);
         rule("*", "Trash/*", 30);
@@ -79,7 +79,7 @@ final class RetentionSweepTest {
         long inbox = host.add(ANN, "INBOX", 1, "x");
         long staged = host.add(ANN, "Staged", 1, "x");
         host.add(ANN, "Project/Sub", 1, "x");
-        RetentionSweep sweep = new RetentionSweep(host);
+        RetentionSweep sweep = new RetentionSweep(host.server());
         after(100, sweep);
         after(10, sweep);
         host.run(new Action.Move(inbox, UidSet.of(1), host.add(ANN, "Papierkorb/Moved", 0, "")));
@@ -96,7 +96,7 @@ final class RetentionSweepTest {
     @Test
     void aWrongClockNeitherShortensATermNorHoldsUpLaterMail() {
         rule("*", "*", 10);
-        RetentionSweep sweep = new RetentionSweep(host);
+        RetentionSweep sweep = new RetentionSweep(host.server());
         host.add(ANN, "Before", 1, "x");
         host.missetClock(300);
         host.add(ANN, "Ahead", 1001, "x");
@@ -116,7 +116,7 @@ final class RetentionSweepTest {
         host.add(ANN, "INBOX", 1, "x");
         host.submit(
                 UpdateRegistry.of("", UpdateRegistry.Write.put(MovingUsers.TABLE, ANN.storedAs(), MovingUsers.THERE)));
-        RetentionSweep sweep = new RetentionSweep(host);
+        RetentionSweep sweep = new RetentionSweep(host.server());
         assertThat(after(2, sweep)).hasSize(1);
         host.submit(UpdateRegistry.of("", UpdateRegistry.Write.remove(MovingUsers.TABLE, ANN.storedAs())));
         assertThat(after(0, sweep)).isEmpty();
@@ -128,7 +128,7 @@ final class RetentionSweepTest {
         host.add(ANN, "INBOX", 5, "x");
         host.passDays(10);
         host.add(ANN, "INBOX", 12_000, "x");
-        RetentionSweep sweep = new RetentionSweep(host);
+        RetentionSweep sweep = new RetentionSweep(host.server());
 
         assertThat(after(20, sweep)).containsExactly("INBOX 12000");
         assertThat(sweep.rowsRead()).isEqualTo(9);

@@ -3,7 +3,6 @@ package org.posthouse.compliance;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.ResourceTypeFacts;
@@ -22,8 +23,10 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.fulltext.FullText;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
+import org.posthouse.link.Link;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.AccountScan;
 import org.posthouse.mailstore.Action;
@@ -42,7 +45,7 @@ import org.posthouse.replication.LocalLog;
 import org.posthouse.wire.TrustedClock;
 
 /// A real store and real decisions, with a clock that tests set.
-final class TestHost implements ComplianceHost, AutoCloseable {
+final class TestHost implements LocalNode, AutoCloseable {
     static final User ANN = new User("ann@example.org", "", "vs1", true, 0, "ann@example.org#5");
     static final User BOB = new User("bob@example.net", "", "vs1", true, 0);
 
@@ -51,6 +54,8 @@ final class TestHost implements ComplianceHost, AutoCloseable {
 
     private final StoreMemory memory = new StoreMemory();
     private final StoreService service;
+    private final MailStore store;
+    private final Path folder;
     private ClusterImage image;
     private long seconds = 1_800_000_000;
     private long wrongSeconds;
@@ -72,6 +77,14 @@ final class TestHost implements ComplianceHost, AutoCloseable {
         service = new StoreService(group, new LocalLog(group), clock, () -> Meta.LEVEL);
         group.gate().leaderReady(1);
         service.proposeOpen(1).join();
+        store = new ForwardingStore(service) {
+            @Override
+            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
+                beforeAction.accept(action);
+                return super.execute(command, action, deadline);
+            }
+        };
+        this.folder = folder;
     }
 
     void apply(List<Event> events) {
@@ -124,28 +137,33 @@ final class TestHost implements ComplianceHost, AutoCloseable {
 
     /// As at a new owner; they run on the caller's thread.
     ComplianceJobs jobs() {
-        return new ComplianceJobs(this, new JobRunner("test", Runnable::run));
+        return new ComplianceJobs(server(), new JobRunner("test", () -> 0, Runnable::run));
+    }
+
+    OwnedServer server() {
+        return new OwnedServer(this, "vs1", store, Optional::empty);
+    }
+
+    MailStore store() {
+        return store;
+    }
+
+    boolean submit(UpdateRegistry update) {
+        return decide(update).accepted();
+    }
+
+    long seconds() {
+        return server().seconds();
     }
 
     @Override
-    public String group() {
-        return "vs1";
+    public String name() {
+        return "n1";
     }
 
     @Override
-    public MailStore store() {
-        return new ForwardingStore(service) {
-            @Override
-            public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
-                beforeAction.accept(action);
-                return super.execute(command, action, deadline);
-            }
-        };
-    }
-
-    @Override
-    public Optional<FullText> texts() {
-        return Optional.empty();
+    public Path folder() {
+        return folder;
     }
 
     @Override
@@ -154,18 +172,58 @@ final class TestHost implements ComplianceHost, AutoCloseable {
     }
 
     @Override
-    public ClusterImage newestImage() {
+    public ClusterImage newestImage(Duration within) {
         return image;
     }
 
     @Override
-    public boolean submit(UpdateRegistry update) {
-        return decide(update).accepted();
+    public void onImage(Consumer<ClusterImage> listener) {
+        throw new UnsupportedOperationException();
     }
 
     @Override
-    public InstantSource clock() {
-        return clock.stamps();
+    public Reply submit(Command command, Duration within) {
+        return decide(command);
+    }
+
+    @Override
+    public boolean coordinates() {
+        return true;
+    }
+
+    @Override
+    public boolean stopped() {
+        return false;
+    }
+
+    @Override
+    public Optional<MailStore> store(String virtualServer) {
+        return Optional.of(store).filter(_ -> virtualServer.equals("vs1"));
+    }
+
+    @Override
+    public Calls calls() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Link> peers() {
+        return List.of();
+    }
+
+    @Override
+    public TrustedClock clock() {
+        return clock;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return service.group().settings().random();
+    }
+
+    @Override
+    public Background background() {
+        return Background.system();
     }
 
     @Override

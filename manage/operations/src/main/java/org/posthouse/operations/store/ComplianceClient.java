@@ -1,7 +1,6 @@
 package org.posthouse.operations.store;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,25 +10,24 @@ import java.util.stream.Stream;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
 import org.posthouse.backup.BackupResult;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.compliance.ComplianceCall;
 import org.posthouse.compliance.ComplianceRequest;
 import org.posthouse.compliance.UserSet;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
-import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.store.ComplianceService;
-import org.posthouse.services.store.TransferService;
 
 /// Sends each [ComplianceRequest] to its owner, and follows it through a failover.
 final class ComplianceClient {
-    private static final Duration OWNER_WITHIN = Duration.ofSeconds(20);
-
     private final Invocation call;
+    private Calls calls;
     private ClusterImage image;
 
     interface ServerTask {
@@ -39,6 +37,7 @@ final class ComplianceClient {
     ComplianceClient(Invocation call) throws IOException {
         this.call = call;
         this.image = call.image();
+        this.calls = call.control().calls().startingFrom(image);
         Failures.requireLevel(image, ClusterImage.RULES_LEVEL, "this command");
         if (call.control().restricted()) {
             throw Failures.refused("a restricted operator may not read or write users' mail");
@@ -93,6 +92,7 @@ final class ComplianceClient {
     void submit(UpdateRegistry update) throws IOException {
         call.submit(update);
         image = call.image();
+        calls = calls.startingFrom(image); // The owner must have the update before it answers.
     }
 
     static Set<String> servers(Stream<User> users) {
@@ -124,20 +124,10 @@ final class ComplianceClient {
     }
 
     <R> R ask(String server, ComplianceRequest<R> request, Class<R> type) throws IOException {
-        long endNanos = 0;
-        for (boolean first = true; true; first = false) {
-            try {
-                image = first ? image : call.image();
-                return ComplianceService.ask(
-                        call.control().own(TransferService.node(image, server)), image, server, request, type);
-            } catch (IOException e) {
-                if (first) {
-                    endNanos = System.nanoTime() + OWNER_WITHIN.toNanos();
-                } else if (System.nanoTime() - endNanos > 0) {
-                    throw e;
-                }
-                ClusterControl.pause();
-            }
+        try {
+            return new ComplianceCall<>(server, request).make(calls, type);
+        } catch (CallRefusedException e) {
+            throw new IllegalArgumentException(e.getMessage(), e); // The API reports these refusals as 400.
         }
     }
 

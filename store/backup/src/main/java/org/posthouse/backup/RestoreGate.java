@@ -1,4 +1,4 @@
-package org.posthouse.services.store;
+package org.posthouse.backup;
 
 import java.io.IOException;
 import org.posthouse.cluster.BackupStatus;

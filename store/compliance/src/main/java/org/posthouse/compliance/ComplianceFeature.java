@@ -1,0 +1,91 @@
+package org.posthouse.compliance;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.posthouse.calls.Calls;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.OwnerCalls;
+import org.posthouse.fulltext.FullText;
+import org.posthouse.jobs.Tick;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.Offer;
+import org.posthouse.mailstore.Epoch;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.records.RecordKind;
+
+/// Runs the [ComplianceJobs] of the virtual servers that this node owns, and answers each [ComplianceCall].
+public final class ComplianceFeature implements Feature {
+    private static final Duration EVERY = Duration.ofSeconds(1);
+
+    private final LocalNode node;
+    private final Function<String, Optional<FullText>> texts;
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
+
+    private record Running(MailStore store, Epoch epoch, ComplianceJobs jobs) {}
+
+    /// @param texts finds this node's text index of a storage group
+    public ComplianceFeature(LocalNode node, Function<String, Optional<FullText>> texts) {
+        this.node = node;
+        this.texts = texts;
+    }
+
+    @Override
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(MailRemovals.KIND);
+    }
+
+    @Override
+    public List<Offer> calls() {
+        var atOwner = OwnerCalls.answer(
+                node, ComplianceCall.CALL, (owned, call) -> call.request().run(jobs(owned.server(), owned.store())));
+        // Every caller uses operators' names, but the console of an earlier release does not say so.
+        return List.of(ComplianceCall.CALL.answeredBy((context, call) -> {
+            Map<String, String> fields = new HashMap<>(context.fields());
+            fields.put(Calls.OPERATOR_NAMES, "true");
+            return atOwner.handler().answer(new CallContext(context.peer(), context.link(), fields), call);
+        }));
+    }
+
+    @Override
+    public List<Tick> ticks() {
+        return List.of(
+                new Tick("compliance", EVERY, this::offerJobs),
+                new Tick("removed-mail", EVERY, new RemovedMail(node)::settleDue));
+    }
+
+    private void offerJobs() {
+        ClusterImage image = node.image();
+        if (image.featureLevel() < ClusterImage.RULES_LEVEL) {
+            return;
+        }
+        for (String group : image.virtualServers().keySet()) {
+            try {
+                node.store(group).ifPresentOrElse(store -> jobs(group, store).tick(), () -> running.remove(group));
+            } catch (StoreException _) {
+                running.remove(group); // The virtual server has just been lost.
+            }
+        }
+    }
+
+    /// Returns the jobs of the store's present epoch, since what they remember is stale after a change of owner.
+    private ComplianceJobs jobs(String group, MailStore store) {
+        return running.compute(group, (_, known) -> {
+                    Epoch epoch = store.enter();
+                    if (known != null && known.store.equals(store) && known.epoch.equals(epoch)) {
+                        return known;
+                    }
+                    var server = new OwnedServer(node, group, store, () -> texts.apply(group));
+                    var runner = node.background().jobRunner("compliance-" + group);
+                    return new Running(store, epoch, new ComplianceJobs(server, runner));
+                })
+                .jobs();
+    }
+}
