@@ -11,11 +11,10 @@ import java.util.function.Consumer;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.coordinator.ClusterRecovery;
-import org.posthouse.cluster.coordinator.Disks;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.flow.MailFlow;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.recovery.ClusterRecovery;
 
 /// The cluster's configuration and what is recorded of its course: immutable, the same on every node at the same
 /// version. Made by [#apply] from the changes in the cluster group's log and from nothing else.
@@ -275,7 +274,7 @@ public record ClusterImage(
                     case Event.NodeWrittenOff e ->
                         node(nodes.get(e.node()).in(NodeState.LOST, at, "an operator wrote it off"));
                     case Event.NodeReincarnated e -> reincarnated(e);
-                    case Event.OfDisk e -> node(Disks.apply(nodes.get(e.node()), e, at));
+                    case Event.OfDisk e -> node(DiskTrouble.apply(nodes.get(e.node()), e, at));
                     case Event.ReplicaLost e -> lost(e, at);
                     case Event.ReplicaFound e ->
                         replicas(e.group(), replicasOf(e.group()).lost(e.node(), e.incarnation(), false));

@@ -12,7 +12,6 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.MailPropertySet;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.flow.OutgoingMail;
 import org.posthouse.cluster.flow.RelayNetworks;
 
@@ -204,8 +203,8 @@ public record ClusterSettings(
                 what += ". Warning: a password in relay-login is sent without verifying the relay's certificate";
             }
             return changed.equals(image.settings())
-                    ? Coordinator.unchanged(what)
-                    : Coordinator.decided(
+                    ? Decision.unchanged(what)
+                    : Decision.decided(
                             new Event.ClusterPropertySet(
                                     changed.validateEvery(),
                                     changed.vendor(),
@@ -214,7 +213,7 @@ public record ClusterSettings(
                                     changed.freeMin()),
                             what);
         } catch (IllegalArgumentException e) {
-            return Coordinator.refused(e.getMessage());
+            return Decision.refused(e.getMessage());
         }
     }
 
@@ -222,8 +221,8 @@ public record ClusterSettings(
         String what = property.name() + " is now " + (value.isEmpty() ? "empty" : value);
         Optional<String> kept = value.equals(property.standard()) ? Optional.empty() : Optional.of(value);
         return value.equals(property.text(mail))
-                ? Coordinator.unchanged(what)
-                : Coordinator.decided(new MailPropertySet(property.name(), kept), what);
+                ? Decision.unchanged(what)
+                : Decision.decided(new MailPropertySet(property.name(), kept), what);
     }
 
     /// Decides to keep what a validation has found, and to tell what is new in it.
@@ -245,7 +244,7 @@ public record ClusterSettings(
         if (!gone.isEmpty()) {
             parts.add("mended: " + some(gone));
         }
-        return Coordinator.decided(new Event.Validated(found, String.join("; ", parts)), "noted");
+        return Decision.decided(new Event.Validated(found, String.join("; ", parts)), "noted");
     }
 
     private static String some(List<String> all) {

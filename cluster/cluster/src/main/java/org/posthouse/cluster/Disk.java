@@ -1,7 +1,7 @@
 package org.posthouse.cluster;
 
 import java.util.Locale;
-import org.posthouse.cluster.coordinator.Disks;
+import java.util.Optional;
 
 /// What a node tells of the disk that its folder is on. It writes a little to it every few seconds.
 ///
@@ -19,11 +19,61 @@ public record Disk(long freeBytes, long totalBytes, long writeMillis, long worst
     /// The file system takes no writes.
     public static final String READ_ONLY = "read-only";
 
+    /// The least free space, whatever the share: mail is refused below 64 MB, and moving takes a moment.
+    private static final long FREE_BYTES_MIN = 256L << 20;
+
+    /// A write that takes this long counts as hanging.
+    private static final long SLOW_MILLIS = 5_000;
+
+    /// No write of the last minute may take longer for a disk to be well again.
+    private static final long WELL_MILLIS = 1_000;
+
     private static final int STEP = 1000;
+
+    /// What is wrong with a disk, and why.
+    public record Verdict(DiskTrouble.Kind kind, String reason) {}
+
+    /// Says what is wrong with this disk, if anything.
+    ///
+    /// @param before what was wrong with it until now
+    /// @param percent the share of the disk that must be free
+    public Optional<Verdict> judge(Optional<DiskTrouble.Kind> before, int percent) {
+        String room = room() + " are free";
+        switch (failure) {
+            case "" -> {}
+            case FULL -> {
+                return Optional.of(new Verdict(DiskTrouble.Kind.FULL, room));
+            }
+            case READ_ONLY -> {
+                return Optional.of(new Verdict(DiskTrouble.Kind.READ_ONLY, "its file system takes no writes"));
+            }
+            default -> {
+                return Optional.of(new Verdict(DiskTrouble.Kind.FAILING, failure));
+            }
+        }
+        boolean wasFull = before.filter(DiskTrouble.Kind.FULL::equals).isPresent();
+        if (freeBytes < (wasFull ? clearBytes(percent) : leastBytes(percent))) {
+            return Optional.of(new Verdict(DiskTrouble.Kind.FULL, room));
+        }
+        boolean wasSlow = before.filter(DiskTrouble.Kind.SLOW::equals).isPresent();
+        long millis = wasSlow ? Math.max(writeMillis, worstMillis) : writeMillis;
+        return millis >= (wasSlow ? WELL_MILLIS : SLOW_MILLIS)
+                ? Optional.of(new Verdict(DiskTrouble.Kind.SLOW, "a small write takes " + millis + " ms"))
+                : Optional.empty();
+    }
+
+    private long leastBytes(int percent) {
+        return Math.max(FREE_BYTES_MIN, totalBytes / 100 * percent);
+    }
+
+    /// The free space at which a full disk counts as well again: half as much again as the minimum.
+    public long clearBytes(int percent) {
+        return leastBytes(percent) * 3 / 2;
+    }
 
     /// How much it lacks of being well clear of full.
     public long shortBytes(ClusterSettings settings) {
-        return totalBytes == 0 ? 0 : Math.max(0, Disks.clear(this, settings.freePercentMin()) - freeBytes);
+        return totalBytes == 0 ? 0 : Math.max(0, clearBytes(settings.freePercentMin()) - freeBytes);
     }
 
     /// The free space in a few words: `1.2 GB of 20 GB`.

@@ -11,7 +11,6 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.PublicAddressEvent;
-import org.posthouse.cluster.coordinator.Coordinator;
 
 /// What operators want of front ends. These are no members of the cluster: the image knows only those that an
 /// operator has said something of. Front ends are told by a line, `front-ends version name=seconds ...`, and take it
@@ -136,16 +135,16 @@ public record FrontEnds(
 
     public static Decision drain(ClusterImage image, Command.DrainFrontEnd command) {
         if (!command.frontEnd().matches(NAME)) {
-            return Coordinator.refused("'" + command.frontEnd() + "' is not a valid front end name");
+            return Decision.refused("'" + command.frontEnd() + "' is not a valid front end name");
         }
         if (command.seconds() < 0 || command.seconds() > SECONDS_MAX) {
-            return Coordinator.refused("the drain time must be from 0 to " + SECONDS_MAX + " seconds");
+            return Decision.refused("the drain time must be from 0 to " + SECONDS_MAX + " seconds");
         }
         SortedMap<String, Long> drained = image.frontEnds().drained;
         if (drained.size() >= DRAINED_MAX && !drained.containsKey(command.frontEnd())) {
-            return Coordinator.refused(DRAINED_MAX + " front ends are drained already: resume those that are gone");
+            return Decision.refused(DRAINED_MAX + " front ends are drained already: resume those that are gone");
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.FrontEndDrained(command.frontEnd(), command.seconds()),
                 command.frontEnd() + " takes no more clients; those whom it has are sent away after "
                         + command.seconds() + " s");
@@ -153,42 +152,42 @@ public record FrontEnds(
 
     public static Decision resume(ClusterImage image, Command.ResumeFrontEnd command) {
         return image.frontEnds().drained.containsKey(command.frontEnd())
-                ? Coordinator.decided(
+                ? Decision.decided(
                         new Event.FrontEndResumed(command.frontEnd()), command.frontEnd() + " takes clients again")
-                : Coordinator.refused("front end '" + command.frontEnd() + "' is not drained");
+                : Decision.refused("front end '" + command.frontEnd() + "' is not drained");
     }
 
     public static Decision set(ClusterImage image, Command.SetFrontEndProperty command) {
         if (!command.frontEnd().matches(NAME)) {
-            return Coordinator.refused("'" + command.frontEnd() + "' is not a valid front end name");
+            return Decision.refused("'" + command.frontEnd() + "' is not a valid front end name");
         }
         if (!command.property().equals(WEIGHT)) {
-            return Coordinator.refused("no property '" + command.property() + "'; there is " + WEIGHT);
+            return Decision.refused("no property '" + command.property() + "'; there is " + WEIGHT);
         }
         if (!command.value().matches("\\d{1,3}") || Integer.parseInt(command.value()) > WEIGHT_MAX) {
-            return Coordinator.refused(WEIGHT + " must be a number from 0 (no public address) to " + WEIGHT_MAX);
+            return Decision.refused(WEIGHT + " must be a number from 0 (no public address) to " + WEIGHT_MAX);
         }
         int weight = Integer.parseInt(command.value());
         SortedMap<String, Integer> weights = image.frontEnds().weights;
         if (weights.size() >= DRAINED_MAX && !weights.containsKey(command.frontEnd()) && weight != 1) {
-            return Coordinator.refused(DRAINED_MAX + " front ends already have a weight: reset unused ones to 1");
+            return Decision.refused(DRAINED_MAX + " front ends already have a weight: reset unused ones to 1");
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.FrontEndWeighed(command.frontEnd(), weight),
                 command.frontEnd() + " has weight " + weight + " now");
     }
 
     public static Decision set(ClusterImage image, PublicAddressCommand.SetPublicAddressProperty command) {
         if (!command.property().equals(REBALANCE)) {
-            return Coordinator.refused("no property '" + command.property() + "'; there is " + REBALANCE);
+            return Decision.refused("no property '" + command.property() + "'; there is " + REBALANCE);
         }
         try {
             Failback when = Failback.parse(command.value());
-            return Coordinator.decided(
+            return Decision.decided(
                     new PublicAddressEvent.PublicAddressPolicySet(when),
                     "public addresses are evened out " + when.whenText());
         } catch (IllegalArgumentException _) {
-            return Coordinator.refused(
+            return Decision.refused(
                     REBALANCE + " must be 'never', 'immediate' or hours of the day (UTC) such as '22-4', not '"
                             + command.value() + "'");
         }

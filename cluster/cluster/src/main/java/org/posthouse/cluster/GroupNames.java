@@ -36,10 +36,10 @@ import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.SiteSet;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Reach;
 import org.posthouse.cluster.moves.MailMoves;
-import org.posthouse.cluster.node.Reach;
 
 /// Virtual servers that were renamed.
 ///

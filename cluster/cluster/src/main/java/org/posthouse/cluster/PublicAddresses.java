@@ -9,7 +9,6 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.PublicAddressCommand;
 import org.posthouse.cluster.change.PublicAddressEvent;
-import org.posthouse.cluster.coordinator.Coordinator;
 
 /// Which public addresses the front ends have, as operators say it; who holds which, [AddressPlanner] decides. Front
 /// ends are told all of them by a line, `public-addresses version address/prefix,interface,holder,proven ...`, and
@@ -81,31 +80,31 @@ public final class PublicAddresses {
         try {
             added = PublicAddress.parse(command.address(), command.networkInterface());
         } catch (IllegalArgumentException e) {
-            return Coordinator.refused(e.getMessage());
+            return Decision.refused(e.getMessage());
         }
         SortedMap<String, PublicAddress> addresses = image.frontEnds().addresses();
         if (addresses.containsKey(added.address())) {
-            return Coordinator.refused(added.address() + " is already a front-end address");
+            return Decision.refused(added.address() + " is already a front-end address");
         }
         if (addresses.size() >= ADDRESSES_MAX) {
-            return Coordinator.refused("the front ends have " + ADDRESSES_MAX + " addresses already");
+            return Decision.refused("the front ends have " + ADDRESSES_MAX + " addresses already");
         }
         for (Node node : image.nodes().values()) {
             if (PublicAddress.canonical(node.host())
                     .filter(added.address()::equals)
                     .isPresent()) {
-                return Coordinator.refused(added.address() + " is the address of node " + node.name());
+                return Decision.refused(added.address() + " is the address of node " + node.name());
             }
         }
         for (VirtualServer server : image.virtualServers().values()) {
             for (VirtualServer.Resource resource : server.resources().values()) {
                 if (of(resource).filter(added.address()::equals).isPresent()) {
-                    return Coordinator.refused(
+                    return Decision.refused(
                             added.address() + " is the address of " + server.name() + "/" + resource.name());
                 }
             }
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new PublicAddressEvent.PublicAddressAdded(added),
                 added.address() + " is an address of the front ends now; 'posthouse front-end address list' shows"
                         + " which one holds it");
@@ -133,7 +132,7 @@ public final class PublicAddresses {
 
     public static Decision remove(ClusterImage image, PublicAddressCommand.RemovePublicAddress command) {
         return known(image, command.address())
-                .map(address -> Coordinator.decided(
+                .map(address -> Decision.decided(
                         new PublicAddressEvent.PublicAddressRemoved(address.address()),
                         address.address() + " is no longer a front-end address"))
                 .orElseGet(() -> unknown(image, command.address()));
@@ -146,15 +145,15 @@ public final class PublicAddresses {
         }
         String to = command.frontEnd();
         if (!to.matches(FrontEnds.NAME)) {
-            return Coordinator.refused("'" + to + "' is not a valid front end name");
+            return Decision.refused("'" + to + "' is not a valid front end name");
         }
         if (address.get().holder().equals(to)) {
-            return Coordinator.unchanged(address.get().address() + " is at front end " + to + " already");
+            return Decision.unchanged(address.get().address() + " is at front end " + to + " already");
         }
         return image.frontEnds()
                 .holdsNone(to)
-                .map(why -> Coordinator.refused("front end " + why))
-                .orElseGet(() -> Coordinator.decided(
+                .map(why -> Decision.refused("front end " + why))
+                .orElseGet(() -> Decision.decided(
                         new PublicAddressEvent.PublicAddressGiven(
                                 address.get().address(), to, "an operator asked for it"),
                         address.get().address() + " is given to front end " + to));
@@ -167,7 +166,7 @@ public final class PublicAddresses {
     }
 
     private static Decision unknown(ClusterImage image, String given) {
-        return Coordinator.refused("'" + given + "' is not a front-end address; there are "
+        return Decision.refused("'" + given + "' is not a front-end address; there are "
                 + image.frontEnds().addresses().keySet());
     }
 }

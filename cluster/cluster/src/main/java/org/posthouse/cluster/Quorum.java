@@ -1,7 +1,7 @@
 package org.posthouse.cluster;
 
 import java.util.List;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Arithmetic of majorities.
 public final class Quorum {

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.coordinator.Coordinator;
 
 /// Which types of resources the cluster has: each node declares those that it can bring online when its process
 /// starts.
@@ -74,12 +73,12 @@ public final class ResourceTypes {
     public static Decision declare(ClusterImage image, Command.DeclareTypes command) {
         Node node = image.nodes().get(command.node());
         if (node == null) {
-            return Coordinator.refused("no node '" + command.node() + "'; there are "
+            return Decision.refused("no node '" + command.node() + "'; there are "
                     + image.nodes().keySet());
         }
         String said = node.name() + " has told its resource types";
         return node.types().equals(command.types())
-                ? Coordinator.unchanged(said)
-                : Coordinator.decided(new Event.TypesDeclared(node.name(), command.types()), said);
+                ? Decision.unchanged(said)
+                : Decision.decided(new Event.TypesDeclared(node.name(), command.types()), said);
     }
 }

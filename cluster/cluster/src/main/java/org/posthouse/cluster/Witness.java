@@ -2,7 +2,7 @@ package org.posthouse.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// What is particular about a witness: a node that votes and keeps a log and hosts nothing, so that two machines and a
 /// small one make a cluster. A cluster has one at most.

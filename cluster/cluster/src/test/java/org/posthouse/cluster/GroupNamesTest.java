@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Virtual servers get other names, and nothing else changes.
 class GroupNamesTest extends ModelStories {

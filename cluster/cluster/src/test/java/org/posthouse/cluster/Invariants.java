@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.posthouse.cluster.coordinator.Room;
 
 /// What must hold of a cluster after every step, each by name.
 enum Invariants {

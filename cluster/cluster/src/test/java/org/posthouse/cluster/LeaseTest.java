@@ -14,7 +14,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.LeaseAnswer;
 import org.posthouse.cluster.node.LeaseBook;
 import org.posthouse.cluster.node.NodeLease;

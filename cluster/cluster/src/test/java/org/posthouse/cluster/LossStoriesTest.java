@@ -9,8 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.posthouse.cluster.ReplicaChange.Step;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Losses one after the other on the sample cluster (vs1 to vs3 on n1 to n3, n4 passive), in steps of 100 ms.
 class LossStoriesTest extends ModelStories {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.coordinator.Room;
 import org.posthouse.cluster.node.DutyEffect;
 
 /// Mistakes that a model cluster makes on purpose, to see whether they are caught.

@@ -13,12 +13,12 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
+import org.posthouse.cluster.heartbeat.Reach;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.HeartbeatExchange;
-import org.posthouse.cluster.node.LeaseWord;
 import org.posthouse.cluster.node.NodeDecisions;
-import org.posthouse.cluster.node.Reach;
-import org.posthouse.cluster.node.Seat;
 
 /// A cluster in one thread on made-up time, for stories about the rules: each [ModelNode] runs the real machines, Raft
 /// is a [ModelGroup], and there is no network. Nodes learn of a new image late.

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// A Raft group of a [ModelCluster]: its configuration, its leader, and how many entries each member has on its disk.
 /// Members go by keys such as `n1.2`.

@@ -15,9 +15,9 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.JsonNamesTest;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.node.HeartbeatTable;
-import org.posthouse.cluster.node.LeaseWord;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.HeartbeatTable;
+import org.posthouse.cluster.heartbeat.LeaseWord;
 
 /// Where a new cluster puts what, and small things that are written down: routes, rooms, images as JSON.
 class PlanTest {

@@ -14,8 +14,8 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.coordinator.Dependence;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.HeartbeatExchange;
 
 /// Nodes that send heartbeats, but cannot reach each other on one port.

@@ -14,11 +14,11 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.RestrictedRole;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.FailoverPlanner;
 import org.posthouse.cluster.coordinator.StateJudgement;
 import org.posthouse.cluster.flow.Scanning;
-import org.posthouse.cluster.node.LeaseWord;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
 
 /// Resources of a running virtual server: created, set, limited to nodes, deleted; and what is refused, and why.
 class ResourcesTest extends ModelStories {

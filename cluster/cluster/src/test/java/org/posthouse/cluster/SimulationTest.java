@@ -22,7 +22,7 @@ import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
 import org.posthouse.cluster.coordinator.Survival;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// Random deaths, returns, wiped folders, full and slow disks, moves, nodes that join and leave, against the pure
 /// core; what must hold is checked after every step. A failure names its seed; `-Dposthouse.seed=N` runs that one

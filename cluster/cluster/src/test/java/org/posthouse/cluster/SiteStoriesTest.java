@@ -14,10 +14,10 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.JsonNamesTest;
 import org.posthouse.cluster.change.SetSite;
-import org.posthouse.cluster.coordinator.ClusterRecovery;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.Rebalancing;
 import org.posthouse.cluster.coordinator.SiteSurvival;
+import org.posthouse.cluster.recovery.ClusterRecovery;
 
 /// Sites in a model cluster: how they are set, what spreads, what is survived, and the far copy.
 class SiteStoriesTest extends ModelStories {

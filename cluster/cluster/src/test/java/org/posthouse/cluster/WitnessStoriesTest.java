@@ -14,16 +14,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.coordinator.ClusterRecovery;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Rebalancing;
 import org.posthouse.cluster.coordinator.StateJudgement;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.Coverage;
 import org.posthouse.cluster.node.Duty;
-import org.posthouse.cluster.node.LeaseWord;
 import org.posthouse.cluster.node.NodeDecisions;
 import org.posthouse.cluster.node.OpenDecision;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.recovery.ClusterRecovery;
 
 /// Two nodes and a witness, told in steps of 100 ms.
 class WitnessStoriesTest extends ModelStories {

@@ -11,7 +11,7 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Decides again what coordinators decided, from the inputs that they kept: the reference cluster on which a fault is
 /// reproduced. Fed step by step, so that a record of any length needs little memory.

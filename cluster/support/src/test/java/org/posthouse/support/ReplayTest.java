@@ -17,8 +17,8 @@ import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.node.LeaseWord;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
 import org.posthouse.support.SupportCase.Step;
 
 /// A recorded failover, decided again.

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.posthouse.agent.ProgramSecrets;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.HistoryEntry;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// An event and what followed from it: what was decided with it, or within seconds about the same nodes and groups.
 record Episode(HistoryEntry cause, List<HistoryEntry> effects) {

@@ -13,7 +13,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
 import org.posthouse.cluster.coordinator.TimeOfDay;
-import org.posthouse.cluster.node.HeartbeatTable;
+import org.posthouse.cluster.heartbeat.HeartbeatTable;
 import org.posthouse.replication.GroupMember;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.Disk;
-import org.posthouse.cluster.node.HeartbeatTable;
+import org.posthouse.cluster.heartbeat.HeartbeatTable;
 import org.posthouse.replication.health.DeniedFile;
 import org.posthouse.replication.health.DiskCheck;
 import org.slf4j.Logger;

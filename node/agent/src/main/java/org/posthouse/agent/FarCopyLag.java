@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.replication.Durable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.node.ReachWatch;
+import org.posthouse.cluster.heartbeat.ReachWatch;
 
 /// The owners to which each front end has said lately that it has a route and a link. Not thread-safe.
 final class FrontEndRoutes {

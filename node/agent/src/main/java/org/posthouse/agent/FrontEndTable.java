@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClientProtocol.Port;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FrontEnds;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.coordinator.Connectivity;
 import org.posthouse.cluster.coordinator.Dependence;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// What a [StatusReport] knows of machines that do not reach each other, or must not be lost.
 ///

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.SortedMap;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Writes or reads the heartbeats of one node, exactly as [Json] does. Nearly all of a heartbeat is its groups, so
 /// those are converted only when they differ from the last one's.

@@ -20,7 +20,7 @@ import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.Route;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.Coverage;
 import org.posthouse.cluster.node.DutyEffect;
 import org.posthouse.cluster.node.ReplicaView;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.replication.Member;
 import org.posthouse.replication.MemberId;
 

@@ -34,7 +34,7 @@ import org.posthouse.cluster.SieveOffer;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.NodeView;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.feature.ServiceContext;

@@ -21,7 +21,7 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.coordinator.ClusterRecovery;
+import org.posthouse.cluster.recovery.ClusterRecovery;
 import org.posthouse.mailstore.LogEntries;
 import org.posthouse.replication.GroupName;
 import org.posthouse.replication.Member;

@@ -6,7 +6,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.Witness;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.mailstore.Retention;
 
 /// How much deleted mail a virtual server keeps, by the settings and the disks of its replicas.

@@ -16,8 +16,8 @@ import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.node.LeaseWord;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
 
 class FarCopyLagTest {
     private static final Replica COPY = new Replica("far", 1, Replica.Role.LISTENER);

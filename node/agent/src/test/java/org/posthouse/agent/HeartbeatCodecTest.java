@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.node.LeaseWord;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
 
 class HeartbeatCodecTest {
     private final HeartbeatCodec reader = new HeartbeatCodec();

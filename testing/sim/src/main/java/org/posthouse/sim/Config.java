@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// Who is in a Raft group. While it is being changed it is *joint*: then nothing is decided but by a majority of the
 /// old voters and one of the new (Raft, section 6).

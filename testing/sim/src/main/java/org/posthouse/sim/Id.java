@@ -1,6 +1,6 @@
 package org.posthouse.sim;
 
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// A member of a Raft group: node and incarnation, never used again once it is lost.
 record Id(String node, int incarnation) implements Comparable<Id> {

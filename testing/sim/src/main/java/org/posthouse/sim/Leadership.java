@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.node.ReachWatch;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.ReachWatch;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// What a member of a Raft group does while it leads, in one term.
 final class Leadership {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.ReplicaView;
-import org.posthouse.cluster.node.Seat;
 
 /// One member of one Raft group in one process: a small model of what Apache Ratis does, as far as the cluster service
 /// depends on it (section numbers are those of Ongaro's Raft paper, extended version).

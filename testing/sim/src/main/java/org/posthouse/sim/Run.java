@@ -10,8 +10,8 @@ import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// One seed from its beginning to its end: a cluster comes up, is disturbed, is left in calm until all is whole, and
 /// then nothing may move any more.

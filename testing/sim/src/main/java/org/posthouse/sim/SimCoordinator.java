@@ -9,8 +9,8 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.CoordinatorMachine;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.node.HeartbeatTable;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.HeartbeatTable;
 import org.posthouse.cluster.node.LeaseAnswer;
 import org.posthouse.cluster.node.LeaseMachine;
 

@@ -3,9 +3,9 @@ package org.posthouse.sim;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.node.Reach;
-import org.posthouse.cluster.node.ReachWatch;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Reach;
+import org.posthouse.cluster.heartbeat.ReachWatch;
 
 /// Gives a node's [ReachWatch] its readings. Followers' answers are those of the modelled Raft; links and greetings
 /// are not sent, but work whenever the network would carry them.

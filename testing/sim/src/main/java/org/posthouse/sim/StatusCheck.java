@@ -7,8 +7,8 @@ import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.coordinator.Dependence;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Takes `status` at its word. In a whole cluster some connections are broken and perhaps a node is lost. Then any node
 /// is asked, another is lost, and all that was said to survive this must take writes. The disk of each dead node that

@@ -3,8 +3,8 @@ package org.posthouse.sim;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Facts;
 import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Holds what operators are told, that a virtual server survives the loss of its owner, against the configurations by
 /// which its Raft group goes: of the voters in each, a majority must be there without the owner, as far as the

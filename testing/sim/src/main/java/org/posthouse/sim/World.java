@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.NodeDecisions;
-import org.posthouse.cluster.node.Seat;
 
 /// One simulated cluster: its nodes, network and time, who watches it, and the one source of chance.
 final class World {

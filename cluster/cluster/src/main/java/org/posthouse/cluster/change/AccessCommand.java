@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Outsider;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.DirectoryDecisions;
+import org.posthouse.cluster.directory.DirectoryDecisions;
 
 /// An operator lets somebody in, or shuts somebody out.
 public sealed interface AccessCommand extends Command.Family {
@@ -35,7 +34,7 @@ public sealed interface AccessCommand extends Command.Family {
             case AdmitOutsider c -> wrongName(c.peer()).orElseGet(() -> admit(image, c));
             case EvictOutsider c ->
                 wrongName(c.peer())
-                        .orElseGet(() -> Coordinator.decided(
+                        .orElseGet(() -> Decision.decided(
                                 new AccessEvent.OutsiderEvicted(c.peer()),
                                 c.peer().replace(':', ' ') + " is evicted: all nodes refuse its certificate"));
             case SignOut c -> DirectoryDecisions.signOut(image, c.address());
@@ -45,16 +44,16 @@ public sealed interface AccessCommand extends Command.Family {
     private static Optional<Decision> wrongName(String peer) {
         return peer.matches("(front-end|operator|restricted-operator):[A-Za-z0-9._-]{1,63}")
                 ? Optional.empty()
-                : Optional.of(Coordinator.refused("'" + peer + "' is not a valid front end or operator name"));
+                : Optional.of(Decision.refused("'" + peer + "' is not a valid front end or operator name"));
     }
 
     private static Decision admit(ClusterImage image, AdmitOutsider command) {
         if (!command.fingerprint().matches("[0-9a-f]{64}")) {
-            return Coordinator.refused("invalid certificate fingerprint");
+            return Decision.refused("invalid certificate fingerprint");
         }
         Optional<Outsider> before = image.certificates().outsider(command.peer());
         if (before.isEmpty() && image.certificates().outsiders().size() >= OUTSIDERS_MAX) {
-            return Coordinator.refused(
+            return Decision.refused(
                     OUTSIDERS_MAX + " front ends and operators are registered, which is the limit: reuse a name");
         }
         List<Event> events = new ArrayList<>();

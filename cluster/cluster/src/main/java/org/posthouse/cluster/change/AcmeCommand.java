@@ -3,7 +3,6 @@ package org.posthouse.cluster.change;
 import java.util.Optional;
 import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.Coordinator;
 
 /// What is wanted of the certificate for mail clients ([Acme]).
 
@@ -38,16 +37,16 @@ public sealed interface AcmeCommand extends Command.Family {
         Acme acme = image.certificates().acme();
         return switch (this) {
             case RequestCertificate c ->
-                objection(c.request()).map(Coordinator::refused).orElseGet(() -> request(acme, c.request()));
+                objection(c.request()).map(Decision::refused).orElseGet(() -> request(acme, c.request()));
             case RenewCertificate _, StopAcme _
             when acme.request().isEmpty() ->
-                Coordinator.refused("ACME is not configured; run 'posthouse certificate request'");
+                Decision.refused("ACME is not configured; run 'posthouse certificate request'");
             case RenewCertificate c -> renew(acme, c.newKey() || acme.demand() == Acme.Demand.NEW_KEY);
             case StopAcme _ -> stop(acme);
             case NoteAcme c ->
                 c.next().revision() == acme.revision() + 1
                         ? decided(c.next(), c.text())
-                        : Coordinator.refused("the ACME settings were changed concurrently");
+                        : Decision.refused("the ACME settings were changed concurrently");
         };
     }
 
@@ -125,6 +124,6 @@ public sealed interface AcmeCommand extends Command.Family {
     }
 
     private static Decision decided(Acme next, String text) {
-        return Coordinator.decided(new AcmeChanged(next, text), text);
+        return Decision.decided(new AcmeChanged(next, text), text);
     }
 }

@@ -3,14 +3,13 @@ package org.posthouse.cluster.change;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.AddressingDecisions;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.DelegationDecisions;
-import org.posthouse.cluster.coordinator.DomainAliasDecisions;
-import org.posthouse.cluster.coordinator.UserNameDecisions;
+import org.posthouse.cluster.directory.AddressingDecisions;
+import org.posthouse.cluster.directory.DelegationDecisions;
+import org.posthouse.cluster.directory.DomainAliasDecisions;
 import org.posthouse.cluster.directory.Forward;
 import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.directory.SendRight;
+import org.posthouse.cluster.directory.UserNameDecisions;
 
 /// What is wanted of names, domain aliases, forwards, lists, hourly limits, team mailboxes and send-as.
 public sealed interface AddressingCommand extends Command.Family {
@@ -114,7 +113,7 @@ public sealed interface AddressingCommand extends Command.Family {
             case EndTeamMailbox c -> DelegationDecisions.endTeam(image, c.address());
             case SetSendRight c -> DelegationDecisions.setSendRight(image, c);
             case ReportHourlyLimit(String address) ->
-                Coordinator.decided(
+                Decision.decided(
                         new AddressingEvent.HourlyLimitExceeded(
                                 address, image.directory().hourlyLimit(address)),
                         "noted");

@@ -12,7 +12,7 @@ import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.RoomPolicy;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// What the coordinator is asked to decide. A new command joins a [Family] or a topic such as [OfGroup], and the
 /// compiler names each switch that has to say something of it. A switch names a whole topic only where no command of

@@ -2,7 +2,6 @@ package org.posthouse.cluster.change;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.flow.Connector;
 import org.posthouse.cluster.flow.DomainKeys;
 import org.posthouse.cluster.flow.MailFlow;
@@ -48,27 +47,27 @@ public sealed interface MailFlowCommand extends Command.Family {
             case RemoveConnector c ->
                 flow.connectors().containsKey(c.name())
                         ? decided(new MailFlowEvent.ConnectorRemoved(c.name()))
-                        : Coordinator.refused("no connector " + c.name() + "; there are "
+                        : Decision.refused("no connector " + c.name() + "; there are "
                                 + flow.connectors().keySet());
             case SetDomainKeys c ->
                 flow.keys(c.domain()).equals(c.before())
                         ? decided(new MailFlowEvent.DomainKeysSet(c.domain(), c.keys()))
-                        : Coordinator.refused(
+                        : Decision.refused(
                                 "the keys of " + c.domain() + " were changed meanwhile; 'domain dns' shows them");
             case OfferSrsSecret c ->
                 flow.srsSecret().equals(c.lostSecret())
                         ? decided(new MailFlowEvent.SrsSecretSet(c.secret()))
-                        : Coordinator.refused("another node was first");
+                        : Decision.refused("another node was first");
         };
     }
 
     private static Decision add(MailFlow flow, Connector connector, boolean replace) {
         String objection = connector.objection();
         if (!objection.isEmpty()) {
-            return Coordinator.refused(objection);
+            return Decision.refused(objection);
         }
         if (!replace && flow.connectors().containsKey(connector.name())) {
-            return Coordinator.refused("connector " + connector.name() + " exists already; --replace changes it");
+            return Decision.refused("connector " + connector.name() + " exists already; --replace changes it");
         }
         boolean bySender = !connector.senders().isEmpty();
         for (String pattern : bySender ? connector.senders() : connector.domains()) {
@@ -76,7 +75,7 @@ public sealed interface MailFlowCommand extends Command.Family {
                     .orElse(connector)
                     .name();
             if (!holder.equals(connector.name())) {
-                return Coordinator.refused("connector " + holder + " is for '" + pattern
+                return Decision.refused("connector " + holder + " is for '" + pattern
                         + "' already; one connector can name several hosts");
             }
         }
@@ -84,6 +83,6 @@ public sealed interface MailFlowCommand extends Command.Family {
     }
 
     private static Decision decided(MailFlowEvent event) {
-        return Coordinator.decided(event, event.told().orElse(""));
+        return Decision.decided(event, event.told().orElse(""));
     }
 }

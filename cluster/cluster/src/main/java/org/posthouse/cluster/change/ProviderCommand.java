@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.DirectoryDecisions;
-import org.posthouse.cluster.coordinator.LdapMerge;
 import org.posthouse.cluster.directory.Delegations;
+import org.posthouse.cluster.directory.DirectoryDecisions;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.LdapAccount;
 import org.posthouse.cluster.directory.LdapEntry;
 import org.posthouse.cluster.directory.LdapGroup;
+import org.posthouse.cluster.directory.LdapMerge;
 import org.posthouse.cluster.directory.LdapSource;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.cluster.directory.Providers;
@@ -67,7 +66,7 @@ public sealed interface ProviderCommand extends Command.Family {
     default Decision decide(ClusterImage image, long now) {
         Providers providers = image.directory().providers();
         if (this instanceof Reading reading && reading.revision() != providers.revision()) {
-            return Coordinator.refused("the provider's settings were changed meanwhile");
+            return Decision.refused("the provider's settings were changed meanwhile");
         }
         return switch (this) {
             case SetLdap c -> decided(new ProviderEvent.LdapSet(c.source()));
@@ -76,7 +75,7 @@ public sealed interface ProviderCommand extends Command.Family {
             case SyncLdapGroup c ->
                 Delegations.ldapGroups(image.directory()).contains(c.dn())
                         ? decided(new ProviderEvent.LdapGroupPut(c.dn(), c.group()))
-                        : Coordinator.unchanged("the group is no longer used");
+                        : Decision.unchanged("the group is no longer used");
             case CacheLdapPassword c -> change(image, c.address(), user -> cache(image, user, c));
             case ForgetLdapPassword c ->
                 change(
@@ -91,7 +90,7 @@ public sealed interface ProviderCommand extends Command.Family {
     }
 
     private static Decision decided(ProviderEvent event) {
-        return Coordinator.decided(event, event.told().orElse("noted"));
+        return Decision.decided(event, event.told().orElse("noted"));
     }
 
     private static Decision sync(ClusterImage image, List<Update> updates) {
@@ -99,7 +98,7 @@ public sealed interface ProviderCommand extends Command.Family {
         List<ProviderEvent.Put> puts = new ArrayList<>();
         updates.forEach(update -> merge.merge(update.entry(), update.adopt()).ifPresent(puts::add));
         if (puts.isEmpty()) {
-            return Coordinator.unchanged("that is known");
+            return Decision.unchanged("that is known");
         }
         String more = puts.size() == 1 ? "" : "; and " + (puts.size() - 1) + " more";
         return decided(new ProviderEvent.LdapUsersPut(

@@ -13,8 +13,6 @@ import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.GroupDecisions;
 
 /// Puts the configuration of a backup's image into this cluster, in steps that fit into log entries and can be
 /// repeated. What belongs to machines (nodes, their certificates, addresses, ports) stays as it is here.
@@ -30,7 +28,7 @@ public sealed interface RestoreCommand extends Command.Family {
     record RestoreSettings(RestoreEvent.SettingsRestored saved) implements RestoreCommand {
         @Override
         public Decision decide(ClusterImage image, long now) {
-            return Coordinator.decided(saved, "");
+            return Decision.decided(saved, "");
         }
     }
 
@@ -38,7 +36,7 @@ public sealed interface RestoreCommand extends Command.Family {
     record RestoreDirectory(RestoreEvent.DirectoryRestored saved) implements RestoreCommand {
         @Override
         public Decision decide(ClusterImage image, long now) {
-            return Coordinator.decided(saved, "");
+            return Decision.decided(saved, "");
         }
     }
 
@@ -48,7 +46,7 @@ public sealed interface RestoreCommand extends Command.Family {
         public Decision decide(ClusterImage image, long now) {
             VirtualServer here = image.virtualServers().get(saved.name());
             if (here == null) {
-                return GroupDecisions.noServer(image, saved.name());
+                return Decision.noServer(image, saved.name());
             }
             List<Event> events = new ArrayList<>();
             VirtualServer.Policy policy = saved.policy();
@@ -79,7 +77,7 @@ public sealed interface RestoreCommand extends Command.Family {
                         .map(VirtualServer.Resource::name)
                         .toList();
                 if (same.isEmpty() && here.resources().containsKey(resource.name())) {
-                    return Coordinator.refused(
+                    return Decision.refused(
                             here.name() + "/" + resource.name() + " has another type in the backup; rename it first");
                 }
                 events.add(

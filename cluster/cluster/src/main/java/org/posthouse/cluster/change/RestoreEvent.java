@@ -11,12 +11,12 @@ import org.posthouse.cluster.Acme;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.Registry;
-import org.posthouse.cluster.coordinator.ClusterRecovery;
 import org.posthouse.cluster.directory.Delegations;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.Providers;
 import org.posthouse.cluster.directory.Renames;
 import org.posthouse.cluster.flow.MailFlow;
+import org.posthouse.cluster.recovery.ClusterRecovery;
 
 /// What a [RestoreCommand] does. Virtual servers go by the names of their storage groups.
 public sealed interface RestoreEvent extends Event.Family {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.flow.EngineHealth;
 import org.posthouse.cluster.flow.ScanRule;
 import org.posthouse.cluster.flow.Scanning;
@@ -37,7 +36,7 @@ public sealed interface ScanCommand extends Command.Family {
     default Decision decide(ClusterImage image, long now) {
         List<ScanRule> rules = new ArrayList<>(image.mailFlow().scanning().rules());
         return switch (this) {
-            case AddScanRule c -> c.rule().objection().map(Coordinator::refused).orElseGet(() -> add(rules, c));
+            case AddScanRule c -> c.rule().objection().map(Decision::refused).orElseGet(() -> add(rules, c));
             case RemoveScanRule c ->
                 rules.removeIf(rule -> rule.name().equals(c.name()))
                         ? set(rules, "scan rule " + c.name() + " removed")
@@ -50,11 +49,11 @@ public sealed interface ScanCommand extends Command.Family {
         String name = command.rule().name();
         int old = names(rules).indexOf(name);
         if (old >= 0 && !command.replace()) {
-            return Coordinator.refused("scan rule " + name + " exists already; --replace changes it");
+            return Decision.refused("scan rule " + name + " exists already; --replace changes it");
         }
         rules.removeIf(rule -> rule.name().equals(name));
         if (rules.size() >= RULES_MAX) {
-            return Coordinator.refused("there are " + RULES_MAX + " scan rules at most");
+            return Decision.refused("there are " + RULES_MAX + " scan rules at most");
         }
         int place = command.before().map(names(rules)::indexOf).orElse(old < 0 ? rules.size() : old);
         if (place < 0) {
@@ -69,11 +68,11 @@ public sealed interface ScanCommand extends Command.Family {
     }
 
     private static Decision missing(List<ScanRule> rules, String name) {
-        return Coordinator.refused("no scan rule " + name + "; there are " + names(rules));
+        return Decision.refused("no scan rule " + name + "; there are " + names(rules));
     }
 
     private static Decision set(List<ScanRule> rules, String text) {
-        return Coordinator.decided(new ScanEvent.ScanRulesSet(List.copyOf(rules), text), text);
+        return Decision.decided(new ScanEvent.ScanRulesSet(List.copyOf(rules), text), text);
     }
 
     private static Decision report(ClusterImage image, ReportEngine command, long now) {
@@ -83,12 +82,12 @@ public sealed interface ScanCommand extends Command.Family {
         for (VirtualServer server : image.virtualServers().values()) {
             for (VirtualServer.Resource engine : Scanning.enginesOf(server)) {
                 if (engine.made() == command.made() && !health.equals(before)) {
-                    return Coordinator.decided(
+                    return Decision.decided(
                             new ScanEvent.EngineReported(engine.made(), server.name() + "/" + engine.name(), health),
                             "noted");
                 }
             }
         }
-        return Coordinator.unchanged("nothing new");
+        return Decision.unchanged("nothing new");
     }
 }

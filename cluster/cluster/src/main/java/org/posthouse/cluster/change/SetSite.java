@@ -3,7 +3,7 @@ package org.posthouse.cluster.change;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.SiteDecisions;
+import org.posthouse.cluster.SiteDecisions;
 
 /// Puts nodes and front ends into a site, all at once.
 ///

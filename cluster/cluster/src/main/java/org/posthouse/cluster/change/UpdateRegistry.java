@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
-import org.posthouse.cluster.coordinator.Coordinator;
 
 /// Changes entries of the [Registry], all or none.
 ///
@@ -68,7 +67,7 @@ public record UpdateRegistry(List<Write> writes, String text) implements Command
     public Decision decide(ClusterImage image, long now) {
         if (writes.size() > WRITES_MAX
                 || writes.stream().mapToLong(Write::chars).sum() > COMMAND_CHARS_MAX) {
-            return Coordinator.refused("change too large: the registry accepts " + WRITES_MAX + " entries and "
+            return Decision.refused("change too large: the registry accepts " + WRITES_MAX + " entries and "
                     + COMMAND_CHARS_MAX + " characters in one change");
         }
         Registry before = image.registry();
@@ -87,8 +86,8 @@ public record UpdateRegistry(List<Write> writes, String text) implements Command
                 .distinct()
                 .filter(table -> chars(after, table) > TABLE_CHARS_MAX)
                 .findFirst()
-                .map(table -> Coordinator.refused("the registry has no room for more " + table + "; remove some"))
-                .orElseGet(() -> Coordinator.decided(event, text.isEmpty() ? "noted" : text));
+                .map(table -> Decision.refused("the registry has no room for more " + table + "; remove some"))
+                .orElseGet(() -> Decision.decided(event, text.isEmpty() ? "noted" : text));
     }
 
     private static long chars(Registry registry, String table) {

@@ -2,8 +2,7 @@ package org.posthouse.cluster.change;
 
 import java.util.List;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.DirectoryBatch;
+import org.posthouse.cluster.directory.DirectoryBatch;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 
 /// What an import of users asks of the cluster.
@@ -33,7 +32,7 @@ public sealed interface UserImportCommand extends Command.Family {
                 for (Command command : c.commands()) {
                     String objection = batch.add(command);
                     if (!objection.isEmpty()) {
-                        yield Coordinator.refused(objection);
+                        yield Decision.refused(objection);
                     }
                 }
                 yield new Decision(batch.events(), Reply.done(c.commands().size() + " changes made"));
@@ -43,8 +42,8 @@ public sealed interface UserImportCommand extends Command.Family {
                 yield user == null
                                 || user.ldap().isPresent()
                                 || !user.passwordHash().equals(c.oldHash())
-                        ? Coordinator.refused("the password was changed meanwhile")
-                        : Coordinator.decided(new Event.UserPut(user.withPassword(c.passwordHash())), "renewed");
+                        ? Decision.refused("the password was changed meanwhile")
+                        : Decision.decided(new Event.UserPut(user.withPassword(c.passwordHash())), "renewed");
             }
         };
     }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.PublicAddress;
 import org.posthouse.cluster.change.PublicAddressEvent;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Which front end holds which public address. One whose holder is lost, drained or unable goes to whoever has the
 /// fewest for its weight, at once; all others stay where they are, for a change cuts the connections of its clients.

@@ -8,8 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
-import org.posthouse.cluster.node.Reach;
-import org.posthouse.cluster.node.ReachWatch;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Reach;
+import org.posthouse.cluster.heartbeat.ReachWatch;
 
 /// Which nodes reach each other, and which replicas get entries, by the [Reach] that each node tells.
 ///

@@ -10,12 +10,15 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ClusterSettings;
 import org.posthouse.cluster.FrontEnds;
 import org.posthouse.cluster.GroupNames;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.PublicAddresses;
 import org.posthouse.cluster.ReleaseNames;
+import org.posthouse.cluster.ResourceChanges;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceTypes;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
@@ -23,7 +26,9 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.node.SeatPlanner;
+import org.posthouse.cluster.directory.AliasDecisions;
+import org.posthouse.cluster.directory.DirectoryDecisions;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// The coordinator's decisions: an image, a command and the time in, events and an answer out. Changes nothing and
 /// reads no clock, so every decision can be made again from what was kept of it.
@@ -45,11 +50,11 @@ public final class Coordinator {
                 decision.events().stream().mapToInt(Event::needsLevel).max().orElse(1);
         Optional<String> taken = PublicAddresses.refusal(image, decision.events());
         if (taken.isPresent()) {
-            return refused(taken.get());
+            return Decision.refused(taken.get());
         }
         return needed <= image.featureLevel()
                 ? decision
-                : refused("this requires a finished upgrade: the cluster is at feature level "
+                : Decision.refused("this requires a finished upgrade: the cluster is at feature level "
                         + image.featureLevel() + ", this needs " + needed
                         + "; upgrade all nodes to " + ReleaseNames.introducing(needed)
                         + " or later, then run 'posthouse upgrade --finish'");
@@ -57,7 +62,7 @@ public final class Coordinator {
 
     private static Decision decideAtAnyLevel(ClusterImage image, Command command, long now) {
         if (!image.created() && !(command instanceof Command.CreateCluster)) {
-            return refused("the cluster has not been created yet");
+            return Decision.refused("the cluster has not been created yet");
         }
         return switch (command) {
             case Command.CreateCluster c -> create(image, c);
@@ -75,7 +80,7 @@ public final class Coordinator {
             case Command.SetGroupWanted c -> GroupDecisions.setWanted(image, c);
             case Command.SetGroupProperty c -> GroupDecisions.setProperty(image, c);
             case Command.SetResourceWanted c -> ResourceDecisions.setWanted(image, c);
-            case Command.SetResourceProperty c -> ResourceDecisions.setProperty(image, c);
+            case Command.SetResourceProperty c -> ResourceChanges.setProperty(image, c);
             case Command.FailResource c -> ResourceDecisions.fail(image, c);
             case Command.AddDependency c -> ResourceDecisions.addDependency(image, c);
             case Command.RemoveDependency c -> ResourceDecisions.removeDependency(image, c);
@@ -130,24 +135,11 @@ public final class Coordinator {
         return new Decision(List.copyOf(events), decision.reply());
     }
 
-    public static Decision refused(String message) {
-        return new Decision(List.of(), Reply.refused(message));
-    }
-
-    public static Decision decided(Event event, String message) {
-        return new Decision(List.of(event), Reply.done(message));
-    }
-
-    /// Accepts a command that changes nothing.
-    public static Decision unchanged(String message) {
-        return new Decision(List.of(), Reply.done(message));
-    }
-
     private static Decision create(ClusterImage image, Command.CreateCluster command) {
         if (image.created()) {
-            return refused("the cluster exists already: " + image.name());
+            return Decision.refused("the cluster exists already: " + image.name());
         }
-        return decided(
+        return Decision.decided(
                 new Event.ClusterCreated(command.planned()),
                 "cluster " + command.planned().name() + " created");
     }
@@ -265,55 +257,56 @@ public final class Coordinator {
                         .filter(replica -> !replica.lost())
                         .isPresent();
         return known
-                ? decided(
+                ? Decision.decided(
                         new Event.ReplicaLost(command.group(), command.node(), command.incarnation(), command.reason()),
                         "it will be made anew")
-                : unchanged("that replica does not count any more");
+                : Decision.unchanged("that replica does not count any more");
     }
 
     private static Decision move(ClusterImage image, Command.Move command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return GroupDecisions.noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         Node target = image.nodes().get(command.target());
         if (target == null) {
-            return refused(NameChecks.noNode(image, command.target()));
+            return Decision.refused(NameChecks.noNode(image, command.target()));
         }
         if (target.witness()) {
-            return refused(Witness.refusal(image, target.name(), "take over " + server.name()));
+            return Decision.refused(Witness.refusal(image, target.name(), "take over " + server.name()));
         }
         if (target.farCopy()) {
-            return refused(SiteSpread.refusal(target, "take over " + server.name()));
+            return Decision.refused(SiteSpread.refusal(target, "take over " + server.name()));
         }
         if (server.permission().owner().equals(target.name())) {
-            return unchanged(server.name() + " is on " + target.name() + " already");
+            return Decision.unchanged(server.name() + " is on " + target.name() + " already");
         }
         if (!server.formed()) {
-            return refused(server.name() + " is still being formed; try again in a moment");
+            return Decision.refused(server.name() + " is still being formed; try again in a moment");
         }
         if (server.move().filter(move -> move.target().equals(target.name())).isPresent()) {
-            return unchanged(server.name() + " is being moved to " + target.name());
+            return Decision.unchanged(server.name() + " is being moved to " + target.name());
         }
         if (server.move().isPresent()) {
-            return refused(server.name() + " is being moved to "
+            return Decision.refused(server.name() + " is being moved to "
                     + server.move().get().target() + " already; wait until that is done");
         }
         if (!target.up()) {
-            return refused("node " + target.name() + " is down: " + target.reason());
+            return Decision.refused("node " + target.name() + " is down: " + target.reason());
         }
         if (!target.takes()) {
-            return refused("node " + target.name() + " is " + target.duty().text() + ": 'posthouse node resume "
-                    + target.name() + "' first");
+            return Decision.refused("node " + target.name() + " is "
+                    + target.duty().text() + ": 'posthouse node resume " + target.name() + "' first");
         }
         if (target.disk().isPresent() && server.shared().isEmpty()) {
-            return refused(Disks.refusal(target));
+            return Decision.refused(Disks.refusal(target));
         }
         if (!server.allows(target.name())) {
-            return refused(target.name() + " is not a possible owner of " + server.name() + ": " + server.ownersText());
+            return Decision.refused(
+                    target.name() + " is not a possible owner of " + server.name() + ": " + server.ownersText());
         }
         if (!Room.on(image, target.name(), server)) {
-            return refused(target.name() + " has no room: it owns "
+            return Decision.refused(target.name() + " has no room: it owns "
                     + image.ownedBy(target.name()).keySet() + " and the policy is "
                     + server.policy().room().text());
         }
@@ -322,11 +315,11 @@ public final class Coordinator {
                     other.permission().heir().filter(target.name()::equals).isPresent()
                             && !image.nodes().get(other.permission().owner()).up();
             if (waiting && !other.name().equals(server.name())) {
-                return refused(target.name() + " is about to take over " + other.name() + ", whose owner "
+                return Decision.refused(target.name() + " is about to take over " + other.name() + ", whose owner "
                         + other.permission().owner() + " is down; try again when that is done");
             }
         }
-        return decided(
+        return Decision.decided(
                 new Event.MoveStarted(server.name(), target.name(), "an operator asked for it"),
                 server.name() + " is being moved to " + target.name());
     }
@@ -337,8 +330,8 @@ public final class Coordinator {
                 || server.move()
                         .filter(move -> move.target().equals(command.target()))
                         .isEmpty()) {
-            return unchanged("there is no such move any more");
+            return Decision.unchanged("there is no such move any more");
         }
-        return decided(new Event.MoveEnded(server.name(), false, command.reason()), "given up");
+        return Decision.decided(new Event.MoveEnded(server.name(), false, command.reason()), "given up");
     }
 }

@@ -10,6 +10,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Takes a command or a tick from [Coordinator]'s decision to its answer: proposes the events, and decides again if
 /// the image changed in between. One job at a time: the next may come after [Answer] or [Fail]. One for each term in

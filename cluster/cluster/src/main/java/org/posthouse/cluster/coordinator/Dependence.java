@@ -8,6 +8,7 @@ import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Which groups cannot do without a node. Operators are advised to evict, write off or wipe only a node on which none
 /// depends.

@@ -8,11 +8,13 @@ import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.GroupState;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.ResourceTypeFacts;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
@@ -49,26 +51,26 @@ final class GroupCreation {
                 ? Optional.of("a cluster has " + GROUPS_MAX + " virtual servers at most")
                 : wrongName(image, name).or(() -> wrongResources(image, bare, planned));
         if (wrong.isPresent()) {
-            return Coordinator.refused(wrong.get());
+            return Decision.refused(wrong.get());
         }
         VirtualServer server = bare.resources(planned.atFirst());
         List<String> takers = takers(image, server);
         int wanted = server.shared().isPresent() ? 0 : Quorum.replicas(image);
         if (wanted > 0 && takers.size() < Quorum.needed(wanted)) {
-            return Coordinator.refused(name + " needs replicas on " + Quorum.needed(wanted)
-                    + " nodes at least, but only " + takers + " can take one: " + whyNot(image, server));
+            return Decision.refused(name + " needs replicas on " + Quorum.needed(wanted) + " nodes at least, but only "
+                    + takers + " can take one: " + whyNot(image, server));
         }
         Optional<String> owner = command.owner().or(() -> takers.stream()
                 .filter(node -> Room.on(image, node, server))
                 .findFirst());
         if (owner.isEmpty()) {
-            return Coordinator.refused("no node has room to own " + name + ": " + whyNot(image, server)
+            return Decision.refused("no node has room to own " + name + ": " + whyNot(image, server)
                     + "; add a node, or allow several on one: 'posthouse group prop GROUP room=\"stack 2\"' for those"
                     + " there, and --room 'stack 2' for this one");
         }
         Optional<String> unfit = unfit(image, server, owner.get());
         return unfit.isPresent()
-                ? Coordinator.refused(unfit.get())
+                ? Decision.refused(unfit.get())
                 : created(image, place(image, server, owner.get(), wanted));
     }
 
@@ -264,14 +266,14 @@ final class GroupCreation {
     static Decision rename(ClusterImage image, Command.RenameGroup command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return GroupDecisions.noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         if (server.name().equals(command.name())) {
-            return Coordinator.unchanged(server.name() + " has that name already");
+            return Decision.unchanged(server.name() + " has that name already");
         }
         return wrongName(image, command.name())
-                .map(Coordinator::refused)
-                .orElseGet(() -> Coordinator.decided(
+                .map(Decision::refused)
+                .orElseGet(() -> Decision.decided(
                         new Event.GroupRenamed(server.name(), command.name(), server.name()),
                         server.name() + " is " + command.name() + " from now on"));
     }
@@ -280,7 +282,7 @@ final class GroupCreation {
     static Decision delete(ClusterImage image, Command.DeleteGroup command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return GroupDecisions.noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         String name = server.name();
         List<String> users = image.directory().users().values().stream()
@@ -289,28 +291,28 @@ final class GroupCreation {
                 .toList();
         if (!users.isEmpty()) {
             String some = String.join(", ", users.subList(0, Math.min(USERS_NAMED, users.size())));
-            return Coordinator.refused(name + " holds the mailboxes of " + some
+            return Decision.refused(name + " holds the mailboxes of " + some
                     + (users.size() > USERS_NAMED ? " and " + (users.size() - USERS_NAMED) + " more users" : "")
                     + "; move them with 'posthouse group empty " + name + "', or remove them and their mail with"
                     + " 'posthouse user remove ADDRESS'");
         }
         if (MailMoves.open(image)
                 .anyMatch(move -> move.from().equals(name) || move.to().equals(name))) {
-            return Coordinator.refused("mail is moving from or to " + name + "; see 'posthouse user moves'");
+            return Decision.refused("mail is moving from or to " + name + "; see 'posthouse user moves'");
         }
         for (DirectoryImage.Removed removed : image.directory().removed().values()) {
             if (removed.user().virtualServer().equals(name)
                     && LegalHolds.has(image, removed.user().storedAs())) {
-                return Coordinator.refused(LegalHolds.refusal(removed.user()));
+                return Decision.refused(LegalHolds.refusal(removed.user()));
             }
         }
         if (server.wanted()) {
-            return Coordinator.refused(
+            return Decision.refused(
                     name + " is set to online; run 'posthouse group offline " + name + " --wait' first");
         }
         boolean ended = server.state() == GroupState.OFFLINE || server.state() == GroupState.FAILED || !server.formed();
         if (!ended) {
-            return Coordinator.refused(name + " is " + server.state().text() + " (" + server.reason()
+            return Decision.refused(name + " is " + server.state().text() + " (" + server.reason()
                     + "); wait until it is offline: 'posthouse group offline " + name + " --wait'");
         }
         List<String> holders = server.replicas().replicas().stream()
@@ -320,12 +322,12 @@ final class GroupCreation {
         List<String> away =
                 holders.stream().filter(node -> !image.nodes().get(node).up()).toList();
         if (server.shared().isPresent()) {
-            return Coordinator.decided(
+            return Decision.decided(
                     new Event.GroupDeleted(name),
                     name + " was deleted; its mail stays in "
                             + server.shared().get().folder() + " and is yours to keep or delete");
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.GroupDeleted(name),
                 name + " was deleted; its mail is put aside on " + holders + ", below removed/ in each node's folder,"
                         + " and is yours to keep or delete"
@@ -337,8 +339,8 @@ final class GroupCreation {
         boolean known =
                 node != null && node.remains().contains(new Node.Remains(command.group(), command.incarnation()));
         return known
-                ? Coordinator.decided(
+                ? Decision.decided(
                         new Event.RemainsPutAside(command.group(), command.node(), command.incarnation()), "noted")
-                : Coordinator.unchanged("that was known");
+                : Decision.unchanged("that was known");
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Failback;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.ResourcePolicy;
 import org.posthouse.cluster.RoomPolicy;
@@ -24,7 +25,7 @@ public final class GroupDecisions {
     static Decision setWanted(ClusterImage image, Command.SetGroupWanted command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         List<Event> events = new ArrayList<>();
         if (server.wanted() != command.wanted()) {
@@ -44,7 +45,7 @@ public final class GroupDecisions {
     static Decision setProperty(ClusterImage image, Command.SetGroupProperty command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         try {
             VirtualServer.Policy changed = changed(image, server.policy(), command.property(), command.value());
@@ -53,11 +54,11 @@ public final class GroupDecisions {
                 what += ", but only until the upgrade is finished; set it again then";
             }
             return changed.equals(server.policy())
-                    ? Coordinator.unchanged(server.name() + ": " + what)
-                    : Coordinator.decided(
+                    ? Decision.unchanged(server.name() + ": " + what)
+                    : Decision.decided(
                             new Event.GroupPolicySet(server.name(), changed, what), server.name() + ": " + what);
         } catch (IllegalArgumentException e) {
-            return Coordinator.refused(e.getMessage());
+            return Decision.refused(e.getMessage());
         }
     }
 
@@ -147,10 +148,5 @@ public final class GroupDecisions {
             throw new IllegalArgumentException("a node is named twice: " + value);
         }
         return names;
-    }
-
-    public static Decision noServer(ClusterImage image, String name) {
-        return Coordinator.refused("no virtual server '" + name + "'; there are "
-                + image.virtualServers().keySet());
     }
 }

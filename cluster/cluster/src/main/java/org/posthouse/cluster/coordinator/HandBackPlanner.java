@@ -8,8 +8,10 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Keeps a reboot from causing a copy of a whole virtual server. The other planners ask here before they make a
 /// replica for an heir or an owner. The copy is put off while a node that would make it needless is expected back,

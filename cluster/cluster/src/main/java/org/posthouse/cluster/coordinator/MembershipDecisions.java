@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.NodeState;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.SiteDecisions;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command;
@@ -52,13 +54,13 @@ final class MembershipDecisions {
         Node there = image.nodes().get(name);
         if (there != null) {
             return there.sameAddress(added) && there.witness() == added.witness()
-                    ? Coordinator.unchanged("node " + name + " was added already")
-                    : Coordinator.refused("there is a node " + name + " already, at " + there.address()
+                    ? Decision.unchanged("node " + name + " was added already")
+                    : Decision.refused("there is a node " + name + " already, at " + there.address()
                             + "; evict it first, or choose another name");
         }
         return wrong(image, added)
                 .or(() -> SiteDecisions.wrongForNewNode(image, command.site(), command.farCopy(), command.witness()))
-                .map(Coordinator::refused)
+                .map(Decision::refused)
                 .orElseGet(() -> admit(image, added, command));
     }
 
@@ -109,36 +111,36 @@ final class MembershipDecisions {
     static Decision evict(ClusterImage image, Command.EvictNode command) {
         Node node = image.nodes().get(command.node());
         if (node == null) {
-            return Coordinator.refused(NameChecks.noNode(image, command.node()));
+            return Decision.refused(NameChecks.noNode(image, command.node()));
         }
         if (node.duty() == NodeDuty.EVICTING) {
-            return Coordinator.unchanged(node.name() + " is being evicted already");
+            return Decision.unchanged(node.name() + " is being evicted already");
         }
         for (Node other : image.nodes().values()) {
             if (other.duty() == NodeDuty.EVICTING) {
-                return Coordinator.refused(other.name() + " is being evicted; one at a time");
+                return Decision.refused(other.name() + " is being evicted; one at a time");
             }
         }
         if (node.counts()) {
             Optional<String> needed = needed(image, node);
             if (needed.isPresent()) {
-                return Coordinator.refused(needed.get());
+                return Decision.refused(needed.get());
             }
         }
         for (VirtualServer server : image.virtualServers().values()) {
             boolean othersMay =
                     Witness.hosts(image).stream().anyMatch(other -> !other.equals(node.name()) && server.allows(other));
             if (!othersMay) {
-                return Coordinator.refused(node.name() + " is the only possible owner of " + server.name() + " ("
+                return Decision.refused(node.name() + " is the only possible owner of " + server.name() + " ("
                         + server.ownersText() + "); 'posthouse group prop " + server.name()
                         + " possible-owners=...' or 'posthouse resource add-owner ...' first");
             }
         }
         Optional<String> only = onlyOwner(image, node).or(() -> nowhereToGo(image, node));
         if (only.isPresent()) {
-            return Coordinator.refused(only.get());
+            return Decision.refused(only.get());
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.NodeDutySet(node.name(), NodeDuty.EVICTING),
                 node.name() + " gives away everything and then leaves the cluster; until then 'posthouse node resume "
                         + node.name() + "' calls it back");
@@ -197,20 +199,20 @@ final class MembershipDecisions {
     static Decision setDuty(ClusterImage image, Command.SetNodeDuty command) {
         Node node = image.nodes().get(command.node());
         if (node == null) {
-            return Coordinator.refused(NameChecks.noNode(image, command.node()));
+            return Decision.refused(NameChecks.noNode(image, command.node()));
         }
         if (node.duty() == command.duty()) {
-            return Coordinator.unchanged(node.name() + " is " + node.duty().text() + " already");
+            return Decision.unchanged(node.name() + " is " + node.duty().text() + " already");
         }
         if (command.duty() == NodeDuty.EVICTING) {
             return evict(image, new Command.EvictNode(node.name()));
         }
         if (node.witness() && command.duty() != NodeDuty.ACTIVE) {
-            return Coordinator.refused(
+            return Decision.refused(
                     node.name() + " is a witness and cannot be paused or drained; 'posthouse node evict " + node.name()
                             + "' removes it");
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.NodeDutySet(node.name(), command.duty()),
                 switch (command.duty()) {
                     case ACTIVE -> node.name() + " takes things over again";
@@ -222,16 +224,16 @@ final class MembershipDecisions {
     static Decision writeOff(ClusterImage image, Command.WriteOffNode command) {
         Node node = image.nodes().get(command.node());
         if (node == null) {
-            return Coordinator.refused(NameChecks.noNode(image, command.node()));
+            return Decision.refused(NameChecks.noNode(image, command.node()));
         }
         return switch (node.state()) {
             case UP ->
-                Coordinator.refused(node.name() + " is up; 'posthouse node drain " + node.name()
+                Decision.refused(node.name() + " is up; 'posthouse node drain " + node.name()
                         + "' moves its virtual servers away, 'posthouse node evict " + node.name() + "' removes it");
-            case JOINING -> Coordinator.refused(node.name() + " has not been up yet and holds nothing");
-            case LOST -> Coordinator.unchanged(node.name() + " is written off already");
+            case JOINING -> Decision.refused(node.name() + " has not been up yet and holds nothing");
+            case LOST -> Decision.unchanged(node.name() + " is written off already");
             case DOWN ->
-                Coordinator.decided(
+                Decision.decided(
                         new Event.NodeWrittenOff(node.name()),
                         node.name()
                                 + " is written off: its replicas are rebuilt one at a time"
@@ -242,14 +244,14 @@ final class MembershipDecisions {
     static Decision rejoin(ClusterImage image, Command.RejoinNode command) {
         Node node = image.nodes().get(command.node());
         if (node == null) {
-            return Coordinator.refused("no node '" + command.node() + "' in this cluster; its nodes are "
+            return Decision.refused("no node '" + command.node() + "' in this cluster; its nodes are "
                     + image.nodes().keySet() + ". Was it evicted? Then add it again, with an empty folder");
         }
         ReplicaSet cluster = image.clusterGroup();
         boolean counts =
                 cluster.of(node.name(), command.closed()).isPresent() || cluster.leaving(node.name(), command.closed());
         if (command.closed() > 0 && counts) {
-            return Coordinator.refused(node.name() + "." + command.closed() + " still counts in the cluster group");
+            return Decision.refused(node.name() + "." + command.closed() + " still counts in the cluster group");
         }
         if (command.known() > 0 && command.known() < node.clusterIncarnation()) {
             return new Decision(

@@ -12,6 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.GroupState;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;

@@ -9,6 +9,8 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
+import org.posthouse.cluster.directory.AddressingDecisions;
+import org.posthouse.cluster.directory.DirectoryDecisions;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
 import org.posthouse.cluster.directory.UserRecords;
@@ -40,7 +42,7 @@ final class RemovedUsers {
         }
         if (image.featureLevel() < DirectoryImage.OWN_NAMES_LEVEL
                 && command.mail().isEmpty()) {
-            return Coordinator.decided(
+            return Decision.decided(
                     new Event.UserRemoved(address),
                     "user " + address + " removed; the mail stays, and a user who gets this address before"
                             + " 'posthouse upgrade --finish' will see it");
@@ -62,19 +64,19 @@ final class RemovedUsers {
     private static Decision settle(
             ClusterImage image, DirectoryImage.Removed removed, Command.RemoveUser command, long now) {
         if (removed.due()) {
-            return Coordinator.refused("the mail of " + removed.user().address() + " is being "
+            return Decision.refused("the mail of " + removed.user().address() + " is being "
                     + (removed.heir().isEmpty() ? "deleted" : "handed over") + " already");
         }
         DirectoryImage.User user = removed.user();
         Command.Remains remains = command.mail().orElse(Command.Remains.KEEP_FOR_A_WHILE);
         boolean held = LegalHolds.has(image, user.storedAs());
         if (held && (remains == Command.Remains.DELETE || remains == Command.Remains.HAND_OVER)) {
-            return Coordinator.refused(LegalHolds.refusal(user));
+            return Decision.refused(LegalHolds.refusal(user));
         }
         return switch (remains) {
             case KEEP_FOR_A_WHILE -> {
                 long until = now + Duration.ofDays(KEPT_DAYS).toMillis();
-                yield Coordinator.decided(
+                yield Decision.decided(
                         new Event.RemovedPut(new DirectoryImage.Removed(user, removed.at(), until, false, "")),
                         "the mail is kept for " + KEPT_DAYS + " days"
                                 + (held ? ", or as long as its legal hold lasts," : "")
@@ -82,12 +84,12 @@ final class RemovedUsers {
                                 + "' brings both back");
             }
             case KEEP ->
-                Coordinator.decided(
+                Decision.decided(
                         new Event.RemovedPut(new DirectoryImage.Removed(user, removed.at(), 0, false, "")),
                         "the mail is kept until you delete it ('posthouse user remove " + user.address()
                                 + " --delete-now'); 'posthouse user restore " + user.address() + "' brings both back");
             case DELETE ->
-                Coordinator.decided(
+                Decision.decided(
                         new Event.RemovedPut(new DirectoryImage.Removed(user, removed.at(), now, true, "")),
                         "the mail is deleted now");
             case HAND_OVER -> handOver(image, removed, DirectoryDecisions.canonical(command.heir()), now);
@@ -98,14 +100,14 @@ final class RemovedUsers {
         DirectoryImage.User user = removed.user();
         DirectoryImage.User heir = image.directory().users().get(to);
         if (heir == null || heir.storedAs().equals(user.storedAs())) {
-            return Coordinator.refused("the mail cannot be handed over to " + to + ": there is no such user");
+            return Decision.refused("the mail cannot be handed over to " + to + ": there is no such user");
         }
         if (!heir.virtualServer().equals(user.virtualServer())) {
-            return Coordinator.refused("the mail cannot be handed over to " + to + ", whose mailboxes are on "
+            return Decision.refused("the mail cannot be handed over to " + to + ", whose mailboxes are on "
                     + heir.virtualServer() + ": those of " + user.address() + " are on " + user.virtualServer()
                     + ", and mailboxes stay on their virtual server");
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.RemovedPut(new DirectoryImage.Removed(user, removed.at(), now, true, heir.storedAs())),
                 to + " gets the mail, as mailboxes below '" + user.address() + "'");
     }
@@ -114,22 +116,22 @@ final class RemovedUsers {
         String name = DirectoryDecisions.canonical(command.name());
         Optional<DirectoryImage.Removed> found = image.directory().removed(name);
         if (found.isEmpty()) {
-            return Coordinator.refused("no removed user " + name
+            return Decision.refused("no removed user " + name
                     + ", or the mail is already deleted; 'posthouse user list --removed' shows who can be restored");
         }
         DirectoryImage.Removed removed = found.get();
         if (removed.due()) {
-            return Coordinator.refused("the mail of " + name + " is being "
+            return Decision.refused("the mail of " + name + " is being "
                     + (removed.heir().isEmpty() ? "deleted" : "handed over") + " already");
         }
         String address = command.as().isEmpty() ? removed.user().address() : DirectoryDecisions.canonical(command.as());
         String objection = DirectoryDecisions.objection(image, address);
         if (!objection.isEmpty()) {
-            return Coordinator.refused(
+            return Decision.refused(
                     objection + (command.as().isEmpty() ? "; another address can be given with '--as ADDRESS'" : ""));
         }
         if (!image.virtualServers().containsKey(removed.user().virtualServer())) {
-            return Coordinator.refused("the mail of " + name + " was deleted with virtual server "
+            return Decision.refused("the mail of " + name + " was deleted with virtual server "
                     + removed.user().virtualServer());
         }
         return new Decision(
@@ -149,11 +151,11 @@ final class RemovedUsers {
     static Decision settled(ClusterImage image, Command.ReportSettled command) {
         DirectoryImage.Removed removed = image.directory().removed().get(command.storeName());
         if (removed == null || !removed.due()) {
-            return Coordinator.unchanged("that is known");
+            return Decision.unchanged("that is known");
         }
         return command.failure().isEmpty()
-                ? Coordinator.decided(new Event.RemovedGone(command.storeName()), "noted")
-                : Coordinator.decided(
+                ? Decision.decided(new Event.RemovedGone(command.storeName()), "noted")
+                : Decision.decided(
                         new Event.RemovedPut(
                                 new DirectoryImage.Removed(removed.user(), removed.at(), 0, false, ""),
                                 "the mail of " + removed.user().address() + " is kept: " + command.failure()),

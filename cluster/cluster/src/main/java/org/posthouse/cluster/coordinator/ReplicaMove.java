@@ -3,6 +3,7 @@ package org.posthouse.cluster.coordinator;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.SiteSpread;
@@ -19,7 +20,7 @@ final class ReplicaMove {
     static Decision decide(ClusterImage image, Command.MoveReplica command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return GroupDecisions.noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         Optional<String> wrong = Witness.is(image, command.to())
                 ? Optional.of(Witness.refusal(image, command.to(), "hold a replica of " + server.name()))
@@ -29,12 +30,12 @@ final class ReplicaMove {
                         .or(() -> crowds(image, server, command))
                         .or(() -> notNow(image, server, command));
         if (wrong.isPresent()) {
-            return Coordinator.refused(wrong.get());
+            return Decision.refused(wrong.get());
         }
         Node to = image.nodes().get(command.to());
         Replica old = server.replicas().of(image.nodes().get(command.from())).orElseThrow();
         Replica added = new Replica(to.name(), to.newestIncarnation() + 1, Replica.Role.VOTER);
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.ReplicaChangeStarted(server.name(), added, Optional.of(old), "an operator asked for it"),
                 server.name() + ": its replica on " + command.from() + " is to be replaced by one on " + to.name());
     }

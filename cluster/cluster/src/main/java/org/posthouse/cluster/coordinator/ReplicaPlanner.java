@@ -17,7 +17,8 @@ import org.posthouse.cluster.Tries;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// Plans changes of replicas and sees them through, one at a time for each group and for each node that is filled. Who
 /// takes part in the cluster group besides is planned by [SeatPlanner].

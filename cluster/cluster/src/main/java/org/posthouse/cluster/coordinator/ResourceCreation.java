@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.NewsOffer;
 import org.posthouse.cluster.Programs;
+import org.posthouse.cluster.ResourceChanges;
 import org.posthouse.cluster.ResourcePolicy;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.ResourceTypeFacts;
@@ -29,11 +31,11 @@ final class ResourceCreation {
     static Decision create(ClusterImage image, Command.CreateResource command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return GroupDecisions.noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         Optional<String> wrong = wrong(image, server, command);
         if (wrong.isPresent()) {
-            return Coordinator.refused(wrong.get());
+            return Decision.refused(wrong.get());
         }
         var created = new VirtualServer.Resource(
                 command.resource(),
@@ -54,7 +56,7 @@ final class ResourceCreation {
                                 + (Scanning.isEngine(created)
                                         ? ". Until then it counts as down, and mail may be deferred"
                                         : ""));
-        return Coordinator.decided(new Event.ResourceCreated(server.name(), created), said);
+        return Decision.decided(new Event.ResourceCreated(server.name(), created), said);
     }
 
     private static Optional<String> wrongName(VirtualServer server, String name) {
@@ -100,7 +102,7 @@ final class ResourceCreation {
         }
         for (String below : command.dependsOn()) {
             if (!server.resources().containsKey(below)) {
-                return Optional.of(ResourceDecisions.noResourceText(server, below));
+                return Optional.of(ResourceChanges.noResourceText(server, below));
             }
         }
         if (command.dependsOn().stream().distinct().count()
@@ -114,23 +116,23 @@ final class ResourceCreation {
     }
 
     static Decision rename(ClusterImage image, Command.RenameResource command) {
-        return ResourceDecisions.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
+        return ResourceChanges.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
             String said = server.name() + "/" + resource.name() + " is " + server.name() + "/" + command.name()
                     + " from now on";
             if (command.name().equals(resource.name())) {
-                return Coordinator.unchanged(said);
+                return Decision.unchanged(said);
             }
             return wrongName(server, command.name())
-                    .map(Coordinator::refused)
-                    .orElseGet(() -> Coordinator.decided(
+                    .map(Decision::refused)
+                    .orElseGet(() -> Decision.decided(
                             new Event.ResourceRenamed(server.name(), resource.name(), command.name()), said));
         });
     }
 
     static Decision delete(ClusterImage image, Command.DeleteResource command) {
-        return ResourceDecisions.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
+        return ResourceChanges.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
             if (resource.type().equals(ResourceTypeFacts.STORAGE_GROUP.name())) {
-                return Coordinator.refused(resource.name() + " is the storage group of " + server.name()
+                return Decision.refused(resource.name() + " is the storage group of " + server.name()
                         + " and can only be deleted with the virtual server");
             }
             List<String> above = new ArrayList<>();
@@ -138,12 +140,12 @@ final class ResourceCreation {
                     .filter(other -> other.dependsOn().contains(resource.name()))
                     .forEach(other -> above.add(other.name()));
             if (!above.isEmpty()) {
-                return Coordinator.refused(String.join(", ", above) + (above.size() == 1 ? " depends" : " depend")
+                return Decision.refused(String.join(", ", above) + (above.size() == 1 ? " depends" : " depend")
                         + " on " + resource.name()
                         + "; remove the dependency first, e.g. 'posthouse resource remove-dep "
                         + server.name() + "/" + above.getFirst() + " " + resource.name() + "'");
             }
-            return Coordinator.decided(
+            return Decision.decided(
                     new Event.ResourceDeleted(server.name(), resource.name()),
                     server.name() + "/" + resource.name() + " was deleted; it is taken offline where it is online");
         });

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.NameChecks;
 import org.posthouse.cluster.NodeDuty;
+import org.posthouse.cluster.ResourceChanges;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command;
@@ -17,15 +19,15 @@ final class ResourceOwners {
     private ResourceOwners() {}
 
     static Decision add(ClusterImage image, Command.AddPossibleOwner command) {
-        return ResourceDecisions.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
+        return ResourceChanges.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
             if (!image.nodes().containsKey(command.node())) {
-                return Coordinator.refused(NameChecks.noNode(image, command.node()));
+                return Decision.refused(NameChecks.noNode(image, command.node()));
             }
             if (Witness.is(image, command.node())) {
-                return Coordinator.refused(Witness.refusal(image, command.node(), "own a resource"));
+                return Decision.refused(Witness.refusal(image, command.node(), "own a resource"));
             }
             if (resource.allows(command.node())) {
-                return Coordinator.unchanged(command.node() + " is a possible owner of " + server.name() + "/"
+                return Decision.unchanged(command.node() + " is a possible owner of " + server.name() + "/"
                         + resource.name() + " already");
             }
             List<String> owners = new ArrayList<>(resource.possibleOwners());
@@ -54,26 +56,26 @@ final class ResourceOwners {
     }
 
     static Decision remove(ClusterImage image, Command.RemovePossibleOwner command) {
-        return ResourceDecisions.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
+        return ResourceChanges.of(image, command.virtualServer(), command.resource(), (server, resource) -> {
             String node = command.node();
             if (!image.nodes().containsKey(node)) {
-                return Coordinator.refused(NameChecks.noNode(image, node));
+                return Decision.refused(NameChecks.noNode(image, node));
             }
             List<String> owners = resource.possibleOwners().isEmpty()
                     ? new ArrayList<>(Witness.hosts(image))
                     : new ArrayList<>(resource.possibleOwners());
             if (!owners.remove(node)) {
-                return Coordinator.refused(node + " is not a possible owner of " + server.name() + "/" + resource.name()
+                return Decision.refused(node + " is not a possible owner of " + server.name() + "/" + resource.name()
                         + "; possible are " + owners);
             }
             // A node that is being evicted takes its name with it, and no name would be "any".
             if (owners.stream().allMatch(owner -> image.nodes().get(owner).duty() == NodeDuty.EVICTING)) {
-                return Coordinator.refused(node + " is the only possible owner of " + server.name() + "/"
-                        + resource.name() + " that stays; add another one first");
+                return Decision.refused(node + " is the only possible owner of " + server.name() + "/" + resource.name()
+                        + " that stays; add another one first");
             }
             VirtualServer.Resource after = resource.possibleOn(List.copyOf(owners));
             return refusal(image, server, after)
-                    .map(Coordinator::refused)
+                    .map(Decision::refused)
                     .orElseGet(() -> put(server, resource, after.possibleOwners(), node + " may not own it any more"));
         });
     }
@@ -101,6 +103,6 @@ final class ResourceOwners {
 
     private static Decision put(
             VirtualServer server, VirtualServer.Resource resource, List<String> owners, String what) {
-        return ResourceDecisions.put(server, resource, resource.possibleOn(owners), what);
+        return ResourceChanges.put(server, resource, resource.possibleOn(owners), what);
     }
 }

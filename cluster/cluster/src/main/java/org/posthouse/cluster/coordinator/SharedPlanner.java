@@ -13,7 +13,7 @@ import org.posthouse.cluster.change.Reply;
 
 /// Chooses owners of virtual servers in shared mode. No majority of replicas elects anybody there: the coordinator
 /// names the owner, and the folder's own rules keep two from having it at once.
-final class SharedPlanner {
+public final class SharedPlanner {
     private static final String UNABLE = " could not take it over: ";
     private static final String GIVEN_UP = "; that was as often as its policy lets it fail over";
 
@@ -55,7 +55,7 @@ final class SharedPlanner {
     }
 
     /// Whether its mail could not be opened as often as its policy lets it fail over: nobody tries any more.
-    static boolean givenUp(VirtualServer server) {
+    public static boolean givenUp(VirtualServer server) {
         return server.shared().isPresent() && server.permission().reason().contains(GIVEN_UP);
     }
 
@@ -79,7 +79,7 @@ final class SharedPlanner {
         if (server == null
                 || server.shared().isEmpty()
                 || !server.permission().owner().equals(command.node())) {
-            return Coordinator.unchanged("it is not that node's to take any more");
+            return Decision.unchanged("it is not that node's to take any more");
         }
         String reason = command.node() + UNABLE + command.reason();
         if (command.damaged() && !FailoverPlanner.mayFailOver(image, server, now)) {

@@ -9,6 +9,7 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaChange;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;

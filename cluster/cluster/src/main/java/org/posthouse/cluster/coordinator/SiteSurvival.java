@@ -17,6 +17,7 @@ import org.posthouse.cluster.ReplicaChange;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// A site, and whether mail goes on by itself if all of it is lost this instant.
 ///

@@ -15,6 +15,8 @@ import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.flow.Scanning;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.recovery.ClusterRecovery;
 
 /// What state a virtual server is in, by what is known now.
 public record StateJudgement(GroupState state, String reason, SortedMap<String, ResourceState> resources) {

@@ -13,7 +13,8 @@ import org.posthouse.cluster.ReplicaChange;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
-import org.posthouse.cluster.node.Seat;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// Whether a virtual server goes on by itself when its owner is lost this instant.
 ///

@@ -1,2 +1,2 @@
-/// Users, domains and identity providers, as the image holds them.
+/// Users, domains and identity providers as the image holds them, and the decisions on commands that change them.
 package org.posthouse.cluster.directory;

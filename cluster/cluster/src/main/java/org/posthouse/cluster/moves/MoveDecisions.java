@@ -15,8 +15,6 @@ import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.RegistryUpdated;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.GroupDecisions;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -38,10 +36,10 @@ public final class MoveDecisions {
                             .filter(gone -> !gone.due())
                             .map(Removed::user));
             if (user.isEmpty()) {
-                return Coordinator.refused("no user " + name);
+                return Decision.refused("no user " + name);
             }
             if (image.registry().get(MovingUsers.TABLE, user.get().storedAs()).isPresent()) {
-                return Coordinator.refused(name + " is still moving in from another server; finish that first");
+                return Decision.refused(name + " is still moving in from another server; finish that first");
             }
             moves.add(MailMove.waiting(
                     user.get().storedAs(),
@@ -57,10 +55,10 @@ public final class MoveDecisions {
     public static Decision moveFolder(ClusterImage image, MailMoveCommand.MoveFolder command) {
         if (!List.of("public", "shared").contains(command.owner())
                 || !command.folder().matches("[^/\\p{Cntrl}]+")) {
-            return Coordinator.refused("only a top-level folder can move; those below it go along");
+            return Decision.refused("only a top-level folder can move; those below it go along");
         }
         if (!image.virtualServers().containsKey(command.from())) {
-            return GroupDecisions.noServer(image, command.from());
+            return Decision.noServer(image, command.from());
         }
         MailMove move = MailMove.waiting(
                 command.owner(),
@@ -74,18 +72,18 @@ public final class MoveDecisions {
 
     private static Decision start(ClusterImage image, List<MailMove> wanted, String to) {
         if (image.featureLevel() < ClusterImage.ORGANISATION_LEVEL) {
-            return Coordinator.refused(
+            return Decision.refused(
                     "mail can move once all nodes are upgraded and 'posthouse upgrade --finish' has run");
         }
         if (!image.virtualServers().containsKey(to)) {
-            return GroupDecisions.noServer(image, to);
+            return Decision.noServer(image, to);
         }
         SortedMap<String, MailMove> started = new TreeMap<>();
         for (MailMove move : wanted) {
             Optional<MailMove> open = MailMoves.find(image, move.key())
                     .filter(other -> !other.phase().ended());
             if (open.isPresent() && (!open.get().to().equals(to) || open.get().phase() == Phase.CANCELLING)) {
-                return Coordinator.refused("the move of " + move.name() + " to "
+                return Decision.refused("the move of " + move.name() + " to "
                         + open.get().to() + " has not ended; see 'posthouse user moves'");
             }
             if (open.isPresent()) {
@@ -95,20 +93,20 @@ public final class MoveDecisions {
             }
         }
         if (started.isEmpty()) {
-            return Coordinator.unchanged("already on " + to);
+            return Decision.unchanged("already on " + to);
         }
         long others = MailMoves.open(image)
                 .filter(move -> !started.containsKey(move.key()))
                 .count();
         if (started.size() > UpdateRegistry.WRITES_MAX || others + started.size() > MailMoves.OPEN_MAX) {
-            return Coordinator.refused("too many moves: " + UpdateRegistry.WRITES_MAX + " can start at once, and "
+            return Decision.refused("too many moves: " + UpdateRegistry.WRITES_MAX + " can start at once, and "
                     + MailMoves.OPEN_MAX + " can wait");
         }
         List<UpdateRegistry.Write> writes = new ArrayList<>(outdated(image));
         started.values().forEach(move -> writes.add(MailMoves.put(move)));
         String who = started.size() == 1 ? started.firstEntry().getValue().name() : started.size() + " users";
         String text = "moving " + who + " to " + to;
-        return Coordinator.decided(new RegistryUpdated(List.copyOf(writes), text), text);
+        return Decision.decided(new RegistryUpdated(List.copyOf(writes), text), text);
     }
 
     private static List<UpdateRegistry.Write> outdated(ClusterImage image) {
@@ -124,14 +122,14 @@ public final class MoveDecisions {
         Optional<MailMove> found = MailMoves.find(image, command.key())
                 .filter(move -> !move.phase().ended());
         if (found.isEmpty()) {
-            return Coordinator.refused("no such move is under way; see 'posthouse user moves'");
+            return Decision.refused("no such move is under way; see 'posthouse user moves'");
         }
         MailMove move = found.get();
         if (move.phase() == Phase.CANCELLING) {
-            return Coordinator.unchanged("the move of " + move.name() + " is being cancelled");
+            return Decision.unchanged("the move of " + move.name() + " is being cancelled");
         }
         if (!move.phase().beforeSwitch()) {
-            return Coordinator.refused(
+            return Decision.refused(
                     "too late: " + move.name() + " is on " + move.to() + " already; move back once this move is done");
         }
         return changed(cancelled(image, move), "the move of " + move.name() + " is cancelled", List.of());
@@ -148,13 +146,13 @@ public final class MoveDecisions {
                         move.force(),
                         "dropping " + move.name() + " from " + move.from() + " without the comparison",
                         List.of()))
-                .orElseGet(() -> Coordinator.refused("no such move is being checked; see 'posthouse user moves'"));
+                .orElseGet(() -> Decision.refused("no such move is being checked; see 'posthouse user moves'"));
     }
 
     public static Decision advance(ClusterImage image, MailMoveCommand.AdvanceMove command) {
         Optional<MailMove> found = MailMoves.find(image, command.key());
         if (found.isEmpty()) {
-            return Coordinator.refused("no such move");
+            return Decision.refused("no such move");
         }
         MailMove before = found.get();
         if (before.attempt() != command.attempt() || !allows(before.phase(), command.step())) {

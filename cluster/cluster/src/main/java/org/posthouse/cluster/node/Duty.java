@@ -2,6 +2,7 @@ package org.posthouse.cluster.node;
 
 import java.util.List;
 import org.posthouse.cluster.SharedStorage;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// One thing that a node has to do next for one of its groups. Found by [NodeDecisions], carried out by the agent.
 public sealed interface Duty {

@@ -3,6 +3,7 @@ package org.posthouse.cluster.node;
 import java.util.List;
 import org.posthouse.cluster.SharedStorage;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// One step of a [Duty], as [DutyMachine] has a node carry it out. Each ends in exactly one [DutyMachine.Result].
 public sealed interface DutyEffect {

@@ -11,6 +11,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// Turns what [NodeDecisions] finds due into effects, and their results into the next effect: one duty at a time for
 /// each group. A duty that failed is simply found again, after a pause. One for each process; not thread-safe.

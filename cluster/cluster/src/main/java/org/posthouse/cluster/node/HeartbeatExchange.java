@@ -9,7 +9,8 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Disk;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.HeartbeatTable;
 
 /// A node's heartbeats: what it tells whom, and what it has heard. The coordinator gets each one; all others get
 /// every third, and each that tells a change. One for each process; not thread-safe. Times are milliseconds of one

@@ -8,7 +8,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.ResourceTypes;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// The coordinator's side of the node lease. Of each virtual server one node at a time has it: the one that has
 /// the storage group open, once the one before it has said that it has nothing online any more, or can no longer

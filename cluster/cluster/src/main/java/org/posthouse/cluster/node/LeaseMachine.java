@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.ResourceTypes;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// When a coordinator answers heartbeats about the node lease; [LeaseBook] says what. It first makes sure that it
 /// still led *after* they came in: only then is an answer worth anything. One for each term; not thread-safe.

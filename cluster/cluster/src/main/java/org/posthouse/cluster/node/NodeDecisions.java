@@ -16,8 +16,8 @@ import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.coordinator.SharedDecisions;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// What a node does by itself, given the image as it knows it and what it hosts. Level-triggered: asked again after
 /// each step, it says what is still to be done, so a step that failed or was cut short by a crash is simply done

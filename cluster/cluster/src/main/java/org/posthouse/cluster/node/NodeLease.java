@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.heartbeat.LeaseWord;
 
 /// A node's side of the node lease, which guards what Raft cannot: addresses and outside programs, that nobody
 /// else could take from a node that was only paused. It counts from when the node *spoke*, not from when it was

@@ -3,7 +3,7 @@ package org.posthouse.cluster.node;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// What a node knows at one instant.
 ///

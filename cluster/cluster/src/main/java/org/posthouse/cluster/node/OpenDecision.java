@@ -9,8 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Replica;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.coordinator.Room;
 import org.posthouse.cluster.recovery.RecoveredGroups;
 
 /// What a node does that leads a storage group and has not opened it: the coordinator is not asked, it has said in

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Replica;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.cluster.node.NodeDecisions.Local;
 import org.posthouse.cluster.node.NodeDecisions.LocalGroup;
 import org.posthouse.cluster.recovery.RecoveredGroups;

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.ResourceState;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Seat;
 
 /// A reading of a node's replica of one group: what Raft and the gate say, not yet judged.
 ///

@@ -11,16 +11,14 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.Quorum;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.GroupRecovered;
 import org.posthouse.cluster.change.RecoverGroup;
 import org.posthouse.cluster.change.RegistryUpdated;
-import org.posthouse.cluster.coordinator.Coordinator;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.coordinator.GroupDecisions;
-import org.posthouse.cluster.coordinator.Room;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// One virtual server that has lost its majority goes on with one replica, while the cluster runs.
 ///
@@ -61,16 +59,16 @@ public final class GroupRecovery {
     public static Decision decide(ClusterImage image, RecoverGroup command) {
         VirtualServer server = image.virtualServers().get(command.virtualServer());
         if (server == null) {
-            return GroupDecisions.noServer(image, command.virtualServer());
+            return Decision.noServer(image, command.virtualServer());
         }
         Optional<String> objection = objection(image, server);
         if (objection.isPresent()) {
-            return Coordinator.refused(objection.get());
+            return Decision.refused(objection.get());
         }
         List<Replica> survivors = survivors(image, server);
         boolean empty = command.survivor().isEmpty();
         if (empty && survivors.stream().anyMatch(replica -> replica.role() != Replica.Role.ADDING)) {
-            return Coordinator.refused("a replica of " + server.name() + " is up: recover from that");
+            return Decision.refused("a replica of " + server.name() + " is up: recover from that");
         }
         Optional<String> node = empty
                 ? image.nodes().values().stream()
@@ -82,13 +80,13 @@ public final class GroupRecovery {
                         .filter(command.survivor()::equals)
                         .findFirst();
         if (node.isEmpty()) {
-            return Coordinator.refused(
+            return Decision.refused(
                     empty
                             ? "no node that is up may own " + server.name() + ": add one, or change its possible-owners"
                             : "node " + command.survivor() + " is down or has no replica of " + server.name());
         }
         var event = new GroupRecovered(server.name(), node.get(), empty);
-        return Coordinator.decided(event, event.told().orElseThrow());
+        return Decision.decided(event, event.told().orElseThrow());
     }
 
     public static ClusterImage apply(ClusterImage before, GroupRecovered event, long version, long at) {

@@ -19,6 +19,7 @@ import org.posthouse.cluster.PublicAddress;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.PublicAddressEvent;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Who holds which public address, as a table: who held them, what is heard of front ends, who holds them then.
 class AddressPlannerTest {

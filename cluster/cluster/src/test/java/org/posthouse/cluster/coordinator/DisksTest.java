@@ -16,7 +16,8 @@ import org.posthouse.cluster.ModelCluster;
 import org.posthouse.cluster.ModelStories;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.node.HeartbeatTable;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.HeartbeatTable;
 
 /// Nodes with disks that are full, read-only or slow: what is judged, then stories of the sample cluster (vs1 to vs3 on
 /// n1 to n3, n4 passive) in steps of 100 ms.
@@ -74,8 +75,9 @@ class DisksTest extends ModelStories {
             """)
     void judged(
             long free, long total, long write, long worst, String failure, DiskTrouble.Kind before, String verdict) {
-        assertThat(Disks.judge(disk(free, total, write, worst, failure), Optional.ofNullable(before), 5)
-                        .map(Disks.Verdict::kind)
+        assertThat(disk(free, total, write, worst, failure)
+                        .judge(Optional.ofNullable(before), 5)
+                        .map(Disk.Verdict::kind)
                         .map(Enum::name)
                         .orElse(""))
                 .isEqualTo(verdict);

@@ -24,9 +24,10 @@ import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.Duty;
 import org.posthouse.cluster.node.NodeDecisions;
-import org.posthouse.cluster.node.Seat;
 
 /// Virtual servers that come and go in a running cluster: what is refused, and why; where they are put; what is left of
 /// them. And resources that get another name.

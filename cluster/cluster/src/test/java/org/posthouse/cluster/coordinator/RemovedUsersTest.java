@@ -19,6 +19,7 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.LegalHolds;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// What becomes of a removed user, of the mail, and of the address.
 class RemovedUsersTest {

@@ -12,6 +12,7 @@ import org.posthouse.cluster.ModelCluster;
 import org.posthouse.cluster.ModelStories;
 import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.DutyMachine.Result;
 
 /// The steps of single duties, on the owner of `vs1` in a cluster that is up.

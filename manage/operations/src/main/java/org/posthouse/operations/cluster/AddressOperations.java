@@ -21,7 +21,7 @@ import org.posthouse.cluster.change.PublicAddressCommand.MovePublicAddress;
 import org.posthouse.cluster.change.PublicAddressCommand.RemovePublicAddress;
 import org.posthouse.cluster.change.PublicAddressCommand.SetPublicAddressProperty;
 import org.posthouse.cluster.coordinator.AddressPlanner;
-import org.posthouse.cluster.coordinator.Facts;
+import org.posthouse.cluster.heartbeat.Facts;
 import org.posthouse.http.ProblemType;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;

@@ -12,7 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.UserImportCommand;
-import org.posthouse.cluster.coordinator.DirectoryBatch;
+import org.posthouse.cluster.directory.DirectoryBatch;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.DisplayNames;

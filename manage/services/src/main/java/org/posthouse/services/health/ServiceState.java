@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.posthouse.agent.Hazards;
 import org.posthouse.cluster.coordinator.Connectivity;
-import org.posthouse.cluster.node.ReachWatch;
+import org.posthouse.cluster.heartbeat.ReachWatch;
 import org.posthouse.monitoring.Activity;
 import org.posthouse.services.text.Reports;
 

@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,10 +24,13 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.coordinator.Survival;
+import org.posthouse.cluster.heartbeat.Facts;
+import org.posthouse.cluster.heartbeat.LeaseWord;
+import org.posthouse.cluster.heartbeat.Seat;
 import org.posthouse.cluster.node.Duty;
-import org.posthouse.cluster.node.LeaseWord;
 import org.posthouse.cluster.node.NodeDecisions;
-import org.posthouse.cluster.node.Seat;
 
 /// What is left of a cluster's image when one node goes on alone.
 final class ClusterRecoveryTest {

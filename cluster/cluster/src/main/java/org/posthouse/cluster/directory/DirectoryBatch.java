@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +24,12 @@ import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UserImportCommand;
-import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 
 /// Decides many commands about users, aliases and forwards, each after those before it, without copying all users
 /// for each.
 public final class DirectoryBatch {
-    private static final Decision OTHER = Coordinator.refused("a batch changes only users, aliases and forwards");
+    private static final Decision OTHER = Decision.refused("a batch changes only users, aliases and forwards");
 
     private final SortedMap<String, User> users;
     private final SortedMap<String, DirectoryImage.Alias> aliases;
@@ -49,7 +48,7 @@ public final class DirectoryBatch {
         newUsers = new NewUsers(draft);
     }
 
-    /// One more.
+    /// Adds a command to the batch.
     ///
     /// @return why it is refused; `""` if it is not
     public String add(Command command) {
@@ -58,8 +57,8 @@ public final class DirectoryBatch {
                     case Command.AddUser c -> {
                         String objection = newUsers.add(c);
                         yield objection.isEmpty()
-                                ? Coordinator.decided(new Event.UserPut(newUsers.last()), "added")
-                                : Coordinator.refused(objection);
+                                ? Decision.decided(new Event.UserPut(newUsers.last()), "added")
+                                : Decision.refused(objection);
                     }
                     case Command.SetPassword c -> DirectoryDecisions.setPassword(draft, c);
                     case Command.SetQuota c -> DirectoryDecisions.setQuota(draft, c);

@@ -1,4 +1,4 @@
-package org.posthouse.cluster.node;
+package org.posthouse.cluster.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,8 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster;
 
 import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.VirtualServer;
 
 /// Whether a node has room for one more virtual server: none of those that it would then own may allow fewer.
 public final class Room {

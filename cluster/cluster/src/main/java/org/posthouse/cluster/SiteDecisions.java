@@ -1,21 +1,15 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.FrontEnds;
-import org.posthouse.cluster.Node;
-import org.posthouse.cluster.Quorum;
-import org.posthouse.cluster.SiteSpread;
-import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.SetSite;
 import org.posthouse.cluster.change.SiteSet;
 
-/// Decides which site a machine is in. [SitePlanner], [FarCopyPlanner] and the `SeatPlanner` act on it.
+/// Decides which site a machine is in. The coordinator's planners act on it.
 public final class SiteDecisions {
     private static final int FRONT_ENDS_MAX = 1000;
 
@@ -24,7 +18,7 @@ public final class SiteDecisions {
     public static Decision set(ClusterImage image, SetSite command) {
         Optional<String> wrong = wrongNames(image, command);
         if (wrong.isPresent()) {
-            return Coordinator.refused(wrong.get());
+            return Decision.refused(wrong.get());
         }
         String site = command.site();
         List<Node> named =
@@ -39,21 +33,21 @@ public final class SiteDecisions {
         SortedSet<String> nodes = new TreeSet<>(command.nodes());
         there.stream().filter(node -> node.farCopy() != far).forEach(node -> nodes.add(node.name()));
         if (command.farCopy().isPresent() && nodes.isEmpty() && there.isEmpty()) {
-            return Coordinator.refused("site " + site + " has no node; name one with --node");
+            return Decision.refused("site " + site + " has no node; name one with --node");
         }
         var event = new SiteSet(site, List.copyOf(nodes), List.copyOf(new TreeSet<>(command.frontEnds())), far);
         ClusterImage after = event.applyTo(image, image.version(), 0);
         if (after.nodes().equals(image.nodes()) && after.frontEnds().equals(image.frontEnds())) {
-            return Coordinator.unchanged("nothing to change");
+            return Decision.unchanged("nothing to change");
         }
         if (after.frontEnds().sites().size() > FRONT_ENDS_MAX) {
-            return Coordinator.refused(FRONT_ENDS_MAX + " front ends have a site already; unset those that are gone");
+            return Decision.refused(FRONT_ENDS_MAX + " front ends have a site already; unset those that are gone");
         }
         List<String> missing = SiteSpread.missing(after);
         boolean waits = !missing.isEmpty() && missing.size() < Quorum.members(after);
         return indispensable(image, after)
-                .map(Coordinator::refused)
-                .orElseGet(() -> Coordinator.decided(
+                .map(Decision::refused)
+                .orElseGet(() -> Decision.decided(
                         event,
                         event.told().orElseThrow()
                                 + (waits ? "; nothing is spread until these have a site too: " + missing : "")));
@@ -112,7 +106,7 @@ public final class SiteDecisions {
             boolean owned = server.permission().owner().equals(far.name());
             boolean placed = after.nodes().values().stream()
                     .filter(node -> node.counts() && !node.witness() && server.allows(node.name()))
-                    .anyMatch(node -> !owned || OwnerPlanner.mayTake(after, server, node.name()));
+                    .anyMatch(node -> !owned || (node.takes() && Room.on(after, node.name(), server)));
             if (!placed) {
                 return Optional.of("no other node could own " + server.name() + "; 'posthouse group prop "
                         + server.name() + "' shows its room and possible owners");
@@ -147,8 +141,8 @@ public final class SiteDecisions {
         return nodesOf(image, site).stream().anyMatch(Node::farCopy);
     }
 
-    /// What follows the addition of a node that names a site.
-    static Optional<SiteSet> ofNewNode(ClusterImage image, Command.AddNode added) {
+    /// The event that follows the addition of a node that names a site.
+    public static Optional<SiteSet> ofNewNode(ClusterImage image, Command.AddNode added) {
         return added.site().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SiteSet(

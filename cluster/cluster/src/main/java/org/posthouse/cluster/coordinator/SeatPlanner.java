@@ -1,4 +1,4 @@
-package org.posthouse.cluster.node;
+package org.posthouse.cluster.coordinator;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,18 +13,16 @@ import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.SiteSpread;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.coordinator.Draft;
-import org.posthouse.cluster.coordinator.Facts;
-import org.posthouse.cluster.coordinator.ReplicaPlanner;
+import org.posthouse.cluster.heartbeat.Facts;
 
 /// Plans who takes part in the cluster group, and with a vote or without: an odd number of voters, and as many of them
 /// alive as can be, so that the group outlives the next loss. One change at a time, by a majority of the old voters and
 /// of the new, so that a minority never makes itself a majority.
 public final class SeatPlanner {
-    /// A vote is moved or withdrawn when its node has been down for so long.
+    /// A vote is moved or withdrawn when its node has been down for this long.
     static final long VOTE_LOST_AFTER_MILLIS = 10_000;
 
-    /// A node that had lost its vote is given one when it has been back for so long.
+    /// A node that had lost its vote is given one when it has been back for this long.
     static final long VOTE_BACK_AFTER_MILLIS = 60_000;
 
     private static final String GROUP = ClusterImage.CLUSTER_GROUP;
@@ -210,7 +208,7 @@ public final class SeatPlanner {
                 : 0;
     }
 
-    /// Those that could be given a vote: they follow, live, and have caught up. Sites with few votes come first.
+    /// The members that could be given a vote: they follow, live, and have caught up. Sites with few votes come first.
     private static List<Replica> ready(Draft draft, ReplicaSet set, List<Replica> going) {
         return set.replicas().stream()
                 .filter(replica -> replica.role() == Replica.Role.LISTENER

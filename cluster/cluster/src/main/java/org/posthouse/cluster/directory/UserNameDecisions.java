@@ -1,9 +1,10 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ResourceChanges;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.AddressingEvent;
@@ -14,9 +15,6 @@ import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.ScanEvent;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.cluster.directory.DisplayNames;
-import org.posthouse.cluster.directory.MovingUsers;
-import org.posthouse.cluster.directory.Renames;
 import org.posthouse.cluster.flow.ScanRule;
 
 /// Decides changes of a user's address and display name.
@@ -29,7 +27,7 @@ public final class UserNameDecisions {
     public static Decision setDisplayName(ClusterImage image, AddressingCommand.SetDisplayName command) {
         User user = image.directory().users().get(command.address());
         if (image.featureLevel() < ClusterImage.RULES_LEVEL) {
-            return Coordinator.refused("display names work after 'posthouse upgrade --finish'");
+            return Decision.refused("display names work after 'posthouse upgrade --finish'");
         }
         if (user == null) {
             return DirectoryDecisions.noUser(command.address());
@@ -39,8 +37,8 @@ public final class UserNameDecisions {
         }
         String name = DisplayNames.clean(command.name());
         return DisplayNames.objection(command.name())
-                .map(Coordinator::refused)
-                .orElseGet(() -> Coordinator.decided(
+                .map(Decision::refused)
+                .orElseGet(() -> Decision.decided(
                         new Event.UserPut(user.withDisplayName(name)),
                         "user " + user.address() + ": display name " + (name.isEmpty() ? "removed" : "set")));
     }
@@ -56,13 +54,13 @@ public final class UserNameDecisions {
             return DirectoryDecisions.fromLdap("the address of " + from);
         }
         if (MovingUsers.there(image, user)) {
-            return Coordinator.refused(from + " is still on an old server; run 'posthouse user move-in' first");
+            return Decision.refused(from + " is still on an old server; run 'posthouse user move-in' first");
         }
         Alias alias = image.directory().aliases().get(to);
         boolean own = alias != null && !alias.catchesAll() && alias.targets().equals(List.of(from));
         String objection = own ? "" : DirectoryDecisions.objection(image, to);
         if (!objection.isEmpty()) {
-            return Coordinator.refused(objection);
+            return Decision.refused(objection);
         }
         List<Event> events = new ArrayList<>(List.of(new AddressingEvent.UserRenamed(from, to, command.keepAlias())));
         scanRules(image, command.asciiAddress(), command.asciiTo()).ifPresent(events::add);
@@ -94,7 +92,7 @@ public final class UserNameDecisions {
             if (named.contains(from)) {
                 String value = String.join(",", Renames.of(from, to).now(named));
                 var set = new Command.SetResourceProperty(server.name(), name, SHARED_ADMINISTRATORS, value);
-                events.addAll(ResourceDecisions.setProperty(image, set).events());
+                events.addAll(ResourceChanges.setProperty(image, set).events());
             }
         });
         return events;

@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,13 +7,10 @@ import java.util.SortedMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.ProviderEvent;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.cluster.directory.LdapAccount;
-import org.posthouse.cluster.directory.LdapEntry;
-import org.posthouse.cluster.directory.LdapUsers;
 
 /// Decides what LDAP entries make of users, one after the other: for a preview, and again on the coordinator.
 public final class LdapMerge {
-    /// With more, the image may outgrow the call that brings it to an operator.
+    /// With more users, the image may outgrow the call that brings it to an operator.
     static final int USERS_MAX = 25_000;
 
     private final ClusterImage image;
@@ -30,7 +27,7 @@ public final class LdapMerge {
     }
 
     /// What could not be done as the entries say.
-    List<String> notes() {
+    public List<String> notes() {
         return List.copyOf(notes);
     }
 

@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,9 +14,7 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.cluster.directory.Forward;
-import org.posthouse.cluster.directory.MailingList;
+import org.posthouse.cluster.coordinator.Coordinator;
 
 /// Commands about domains, users and aliases: first what is refused, and with which words, then what is done.
 class DirectoryDecisionsTest {

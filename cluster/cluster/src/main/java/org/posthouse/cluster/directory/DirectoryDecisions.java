@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.List;
 import java.util.Locale;
@@ -12,9 +12,6 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.cluster.directory.LdapAccount;
-import org.posthouse.cluster.directory.UserRecords;
 
 /// Decides commands about domains, users and aliases.
 public final class DirectoryDecisions {
@@ -30,48 +27,48 @@ public final class DirectoryDecisions {
 
     private DirectoryDecisions() {}
 
-    static Decision addDomain(ClusterImage image, Command.AddDomain command) {
+    public static Decision addDomain(ClusterImage image, Command.AddDomain command) {
         String name = canonical(command.name());
         if (!isDomain(name)) {
-            return Coordinator.refused("'" + command.name() + "' is not a valid domain");
+            return Decision.refused("'" + command.name() + "' is not a valid domain");
         }
         if (image.directory().domains().containsKey(name)) {
-            return Coordinator.refused("domain " + name + " exists already");
+            return Decision.refused("domain " + name + " exists already");
         }
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.DomainAdded(new DirectoryImage.Domain(name)), "the domain " + name + " was added");
     }
 
-    static Decision removeDomain(ClusterImage image, Command.RemoveDomain command) {
+    public static Decision removeDomain(ClusterImage image, Command.RemoveDomain command) {
         String name = canonical(command.name());
         if (!image.directory().domains().containsKey(name)) {
-            return Coordinator.refused("no domain " + name);
+            return Decision.refused("no domain " + name);
         }
         String ending = "@" + name;
         boolean used = image.directory().users().keySet().stream().anyMatch(address -> address.endsWith(ending))
                 || image.directory().aliases().keySet().stream().anyMatch(address -> address.endsWith(ending));
         if (image.directory().lists().keySet().stream().anyMatch(address -> address.endsWith(ending))) {
-            return Coordinator.refused("domain " + name + " still has lists; remove them first");
+            return Decision.refused("domain " + name + " still has lists; remove them first");
         }
         if (used) {
-            return Coordinator.refused("domain " + name + " still has users or aliases; remove them first");
+            return Decision.refused("domain " + name + " still has users or aliases; remove them first");
         }
         return DomainAliasDecisions.stillAliased(image.directory(), name)
-                .map(Coordinator::refused)
-                .orElseGet(() ->
-                        Coordinator.decided(new Event.DomainRemoved(name), "mail for " + name + " is refused now"));
+                .map(Decision::refused)
+                .orElseGet(
+                        () -> Decision.decided(new Event.DomainRemoved(name), "mail for " + name + " is refused now"));
     }
 
-    static Decision setDomainProperty(ClusterImage image, Command.SetDomainProperty command) {
+    public static Decision setDomainProperty(ClusterImage image, Command.SetDomainProperty command) {
         DirectoryImage.Domain domain = image.directory().domains().get(canonical(command.name()));
         if (domain == null) {
-            return Coordinator.refused("no domain " + canonical(command.name()));
+            return Decision.refused("no domain " + canonical(command.name()));
         }
         if (command.property().equals(DirectoryImage.Domain.ALIAS_OF)) {
             return DomainAliasDecisions.set(image, domain, command.value());
         }
         if (!command.property().equals(DirectoryImage.Domain.POSTMASTER)) {
-            return Coordinator.refused("no property '" + command.property() + "'; there is postmaster, and alias-of");
+            return Decision.refused("no property '" + command.property() + "'; there is postmaster, and alias-of");
         }
         String address = canonical(command.value());
         if (!address.isEmpty() && !image.directory().has(address)) {
@@ -82,16 +79,16 @@ public final class DirectoryDecisions {
                 .with(new Event.DomainSet(changed))
                 .postmaster(domain.name())
                 .orElse("the first user");
-        return Coordinator.decided(
+        return Decision.decided(
                 new Event.DomainSet(changed),
                 "mail for postmaster@" + domain.name() + " and abuse@" + domain.name() + " reaches " + who);
     }
 
-    static Decision addUser(ClusterImage image, Command.AddUser command) {
+    public static Decision addUser(ClusterImage image, Command.AddUser command) {
         NewUsers users = new NewUsers(image);
         String objection = users.add(command);
         if (!objection.isEmpty()) {
-            return Coordinator.refused(objection);
+            return Decision.refused(objection);
         }
         DirectoryImage.User user = users.added().getFirst();
         return new Decision(
@@ -102,20 +99,19 @@ public final class DirectoryDecisions {
                         user.virtualServer()));
     }
 
-    /// All or none of them.
-    static Decision addUsers(ClusterImage image, Command.AddUsers command) {
+    /// Adds all of the users, or none.
+    public static Decision addUsers(ClusterImage image, Command.AddUsers command) {
         NewUsers users = new NewUsers(image);
         for (Command.AddUser one : command.users()) {
             String objection = users.add(one);
             if (!objection.isEmpty()) {
-                return Coordinator.refused(objection);
+                return Decision.refused(objection);
             }
         }
-        return Coordinator.decided(
-                new Event.UsersPut(users.added()), users.added().size() + " users added");
+        return Decision.decided(new Event.UsersPut(users.added()), users.added().size() + " users added");
     }
 
-    static Decision setPassword(ClusterImage image, Command.SetPassword command) {
+    public static Decision setPassword(ClusterImage image, Command.SetPassword command) {
         if (image.directory().isTeam(canonical(command.address()))) {
             return noLogins(canonical(command.address()));
         }
@@ -137,13 +133,13 @@ public final class DirectoryDecisions {
 
     public static Decision signOut(ClusterImage image, String address) {
         return image.featureLevel() < Certificates.SIGNED_LEVEL
-                ? Coordinator.refused(NOT_SIGNED_OUT)
+                ? Decision.refused(NOT_SIGNED_OUT)
                 : change(image, address, user -> user.signedOutAfter(image), "signed out");
     }
 
-    static Decision setEnabled(ClusterImage image, Command.SetEnabled command) {
+    public static Decision setEnabled(ClusterImage image, Command.SetEnabled command) {
         if (command.acceptMail() && image.featureLevel() < ClusterImage.NEIGHBOURS_LEVEL) {
-            return Coordinator.refused("--accept-mail works after 'posthouse upgrade --finish'");
+            return Decision.refused("--accept-mail works after 'posthouse upgrade --finish'");
         }
         DirectoryImage.User known = image.directory().users().get(canonical(command.address()));
         if (command.enabled() && known != null && known.team()) {
@@ -165,9 +161,9 @@ public final class DirectoryDecisions {
                 command.enabled() ? enabled : disabled);
     }
 
-    static Decision setQuota(ClusterImage image, Command.SetQuota command) {
+    public static Decision setQuota(ClusterImage image, Command.SetQuota command) {
         if (command.quotaBytes() < 0) {
-            return Coordinator.refused("the quota must be 0 (none) or more bytes, not " + command.quotaBytes());
+            return Decision.refused("the quota must be 0 (none) or more bytes, not " + command.quotaBytes());
         }
         return change(image, command.address(), user -> user.quota(command.quotaBytes()), "quota set");
     }
@@ -179,7 +175,7 @@ public final class DirectoryDecisions {
         if (user == null) {
             return noUser(address);
         }
-        return Coordinator.decided(new Event.UserPut(changed.apply(user)), "user " + address + ": " + what);
+        return Decision.decided(new Event.UserPut(changed.apply(user)), "user " + address + ": " + what);
     }
 
     static Optional<LdapAccount> ldap(ClusterImage image, String address) {
@@ -187,21 +183,21 @@ public final class DirectoryDecisions {
                 .flatMap(DirectoryImage.User::ldap);
     }
 
-    static Decision fromLdap(String what) {
-        return Coordinator.refused(what + " comes from LDAP: change it there");
+    public static Decision fromLdap(String what) {
+        return Decision.refused(what + " comes from LDAP: change it there");
     }
 
     private static Decision noLogins(String address) {
-        return Coordinator.refused(
+        return Decision.refused(
                 address + " is a team mailbox, which has no password and no logins; see 'posthouse mailbox --help'");
     }
 
     public static Decision noUser(String address) {
-        return Coordinator.refused("no user " + address);
+        return Decision.refused("no user " + address);
     }
 
     /// Why an address can not be given to a user or an alias; empty if it can.
-    static String objection(ClusterImage image, String address) {
+    public static String objection(ClusterImage image, String address) {
         int at = address.lastIndexOf('@');
         if (at < 1 || at == address.length() - 1 || address.length() > ADDRESS_CHARACTERS_MAX || hasSpace(address)) {
             return "'" + address + "' is not a valid address (local@domain)";
@@ -220,7 +216,7 @@ public final class DirectoryDecisions {
         return image.directory().lists().containsKey(address) ? "list " + address + " exists already" : "";
     }
 
-    /// Letters of any script, digits, `-` and dots between them.
+    /// A domain consists of letters of any script, digits, `-` and dots between them.
     static boolean isDomain(String name) {
         return name.length() <= DOMAIN_CHARACTERS_MAX && DOMAIN.matcher(name).matches();
     }
@@ -229,7 +225,7 @@ public final class DirectoryDecisions {
         return text.chars().anyMatch(c -> c <= ' ' || c == 0x7f);
     }
 
-    static String canonical(String address) {
+    public static String canonical(String address) {
         return address.toLowerCase(Locale.ROOT);
     }
 }

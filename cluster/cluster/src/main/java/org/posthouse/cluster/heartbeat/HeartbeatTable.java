@@ -1,20 +1,19 @@
-package org.posthouse.cluster.node;
+package org.posthouse.cluster.heartbeat;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.cluster.coordinator.Facts;
 
 /// The newest heartbeat of each node. Not thread-safe. Times are milliseconds of one monotonic clock, whatever its
 /// origin.
 public final class HeartbeatTable {
-    /// A coordinator ticks so often, and at once for a command.
+    /// A coordinator ticks at this interval, and at once for a command.
     public static final long TICK_MILLIS = 100;
 
-    /// A node tells the coordinator how it stands so often, and at once when something changed.
+    /// A node sends the coordinator a heartbeat at this interval, and at once when something changed.
     public static final long HEARTBEAT_MILLIS = 150;
 
-    /// A tick later than this means that the watcher itself was paused: a pause of the watcher is no death of the
-    /// watched.
+    /// A tick later than this means that the watcher itself was paused: the silence of the other nodes then
+    /// proves nothing.
     public static final long LATE_MILLIS = 500;
 
     private final SortedMap<String, Arrival> arrivals = new TreeMap<>();
@@ -28,7 +27,7 @@ public final class HeartbeatTable {
         forget(now);
     }
 
-    /// Takes a heartbeat in.
+    /// Records a heartbeat.
     public void heard(Facts.Heartbeat heartbeat, long now) {
         arrivals.put(heartbeat.node(), new Arrival(heartbeat, now));
     }
@@ -63,7 +62,7 @@ public final class HeartbeatTable {
     }
 
     /// The newest heartbeat of each node heard within the last second.
-    SortedMap<String, Facts.Heartbeat> recent(long now) {
+    public SortedMap<String, Facts.Heartbeat> recent(long now) {
         SortedMap<String, Facts.Heartbeat> recent = new TreeMap<>();
         arrivals.forEach((node, arrival) -> {
             if (now - arrival.at() <= Facts.DOWN_AFTER_MILLIS) {

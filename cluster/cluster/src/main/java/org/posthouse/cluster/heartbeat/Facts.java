@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.heartbeat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
@@ -14,11 +14,8 @@ import org.posthouse.cluster.OpenEpoch;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
 import org.posthouse.cluster.ResourceState;
-import org.posthouse.cluster.node.LeaseWord;
-import org.posthouse.cluster.node.Reach;
-import org.posthouse.cluster.node.Seat;
 
-/// What a coordinator knows at a tick of what really is, from heartbeats.
+/// What the coordinator knows at a tick about the actual state of the nodes, from their heartbeats.
 ///
 /// @param nodes those heard since this coordinator began to count, with the newest heartbeat of each
 /// @param watchedMillis how long it has been counting: the age of a node that was not heard at all
@@ -29,14 +26,14 @@ public record Facts(
         long watchedMillis,
         boolean settling,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, FrontEnd> frontEnds) {
-    /// A node is down after so long without a heartbeat.
+    /// A node is down after this long without a heartbeat.
     public static final long DOWN_AFTER_MILLIS = 1000;
 
     /// A node whose last heartbeats did not arrive is given nothing new, though it is not down yet: after a failover
     /// that is the node that was just lost.
     public static final long JUST_HEARD_MILLIS = 350;
 
-    /// A replica no more than so many entries behind counts as caught up: at 2,000 entries a second, what a
+    /// A replica no more than this many entries behind counts as caught up: at 2,000 entries a second, what a
     /// heartbeat of 150 ms and the way there leave open.
     public static final long CAUGHT_UP_ENTRIES = 1000;
 
@@ -47,12 +44,12 @@ public record Facts(
         frontEnds = frontEnds == null ? Collections.emptySortedMap() : frontEnds; // there may be none
     }
 
-    /// Without front ends.
+    /// Facts without reports of front ends.
     public Facts(SortedMap<String, Heard> nodes, long watchedMillis, boolean settling) {
         this(nodes, watchedMillis, settling, Collections.emptySortedMap());
     }
 
-    /// The same with what front ends tell.
+    /// Returns a copy with the reports of front ends.
     public Facts with(SortedMap<String, FrontEnd> heard) {
         return new Facts(nodes, watchedMillis, settling, heard);
     }
@@ -72,7 +69,7 @@ public record Facts(
     /// @param ageMillis since it arrived
     public record Heard(long ageMillis, Heartbeat heartbeat) {}
 
-    /// What each node tells the others: how it stands.
+    /// The report of its state that each node sends to the others.
     ///
     /// @param incarnation the node's own, see [Node#incarnation]
     /// @param process distinguishes one run of the node's process from the next
@@ -101,7 +98,7 @@ public record Facts(
             reach = reach == null ? Optional.empty() : reach;
         }
 
-        /// One in which no node is said to be outdated, and nothing of the disk.
+        /// A heartbeat that names no outdated nodes and has no report of the disk.
         public Heartbeat(
                 String node,
                 int incarnation,
@@ -123,13 +120,13 @@ public record Facts(
                     Optional.empty());
         }
 
-        /// The same, by the coordinator.
+        /// Returns a copy that names outdated nodes, as the coordinator sends it.
         public Heartbeat telling(SortedMap<String, Given> nodes) {
             return new Heartbeat(
                     node, incarnation, process, processAgeMillis, groups, featureLevel, lease, nodes, disk, reach);
         }
 
-        /// The same with how the disk is.
+        /// Returns a copy with a report of the disk.
         public Heartbeat with(Optional<Disk> how) {
             return new Heartbeat(
                     node, incarnation, process, processAgeMillis, groups, featureLevel, lease, outdated, how, reach);
@@ -204,7 +201,7 @@ public record Facts(
             SortedMap<String, ResourceState> resources,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long snapshot) {
 
-        /// The same with a snapshot of this index.
+        /// Returns a copy with a snapshot of this index.
         public Membership with(long newestSnapshot) {
             return new Membership(
                     incarnation,
@@ -226,7 +223,7 @@ public record Facts(
     }
 
     /// A node's membership in a group, if the node was heard lately.
-    Optional<Membership> membership(String group, String node) {
+    public Optional<Membership> membership(String group, String node) {
         Heard heard = nodes.get(node);
         if (heard == null || heard.ageMillis() > DOWN_AFTER_MILLIS) {
             return Optional.empty();
@@ -236,7 +233,7 @@ public record Facts(
 
     /// The member that leads a group, as far as heartbeats tell: of several that claim to, the one that committed
     /// most.
-    Optional<Membership> leader(String group) {
+    public Optional<Membership> leader(String group) {
         Membership leader = null;
         for (Heard heard : nodes.values()) {
             Membership membership = heard.heartbeat().groups().get(group);
@@ -251,7 +248,7 @@ public record Facts(
     }
 
     /// Whether a node's newest heartbeat is not older than those of others that live.
-    boolean justHeard(String node) {
+    public boolean justHeard(String node) {
         Heard heard = nodes.get(node);
         return heard != null && heard.ageMillis() <= JUST_HEARD_MILLIS;
     }
@@ -264,7 +261,7 @@ public record Facts(
     }
 
     /// Whether the group's leader has tried for seconds in vain to get entries to a node's replica.
-    boolean unreached(String group, String node) {
+    public boolean unreached(String group, String node) {
         return nodes.values().stream()
                 .filter(heard -> heard.ageMillis() <= DOWN_AFTER_MILLIS)
                 .flatMap(heard -> heard.heartbeat().reach().stream())
@@ -273,7 +270,7 @@ public record Facts(
     }
 
     /// Whether a node's replica is known to need long to catch up: it lags much, or entries do not reach it.
-    boolean farBehind(String group, String node) {
+    public boolean farBehind(String group, String node) {
         long committed = leader(group).map(Membership::committed).orElse(0L);
         return unreached(group, node)
                 || membership(group, node)

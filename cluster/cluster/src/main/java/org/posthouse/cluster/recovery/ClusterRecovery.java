@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.recovery;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +11,13 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.NodeDuty;
 import org.posthouse.cluster.Replica;
 import org.posthouse.cluster.ReplicaSet;
+import org.posthouse.cluster.Room;
 import org.posthouse.cluster.RoomPolicy;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.Witness;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.RegistryUpdated;
-import org.posthouse.cluster.recovery.RecoveredGroups;
 
 /// A cluster that has lost its majority for good goes on with one node alone (`cluster recover`).
 ///
@@ -30,9 +30,10 @@ public final class ClusterRecovery {
     /// By how much the version rises at a recovery.
     public static final long VERSION_LEAP = 1_000_000;
 
-    /// Why a virtual server has failed of which no replica is left.
-    static final String NO_REPLICA = "no replica survived when the cluster was recovered: its mail is lost, unless one"
-            + " of the lost nodes' disks can be read";
+    /// The reason for the failure of a virtual server that has no replica left.
+    public static final String NO_REPLICA =
+            "no replica survived when the cluster was recovered: its mail is lost, unless one"
+                    + " of the lost nodes' disks can be read";
 
     private ClusterRecovery() {}
 
@@ -61,7 +62,7 @@ public final class ClusterRecovery {
         }
         List<Event> events = new ArrayList<>();
         if (image.featureLevel() < ClusterImage.ACCIDENTS_LEVEL) {
-            // The stores need it to skip ids, and the one node that is left can read it.
+            // The stores need this level to skip ids, and the one node that is left can read it.
             events.add(new Event.FeatureLevelRaised(ClusterImage.ACCIDENTS_LEVEL));
         }
         if (image.nodes().get(recovered.node()).farCopy()) {
@@ -106,7 +107,8 @@ public final class ClusterRecovery {
         List<VirtualServer> owned = new ArrayList<>();
         for (VirtualServer server : image.virtualServers().values()) {
             VirtualServer alone = replicas(image, server, e);
-            // One whose first `Open` this image has not seen is not planned for: it stays with the node, which opens it
+            // A server whose first `Open` this image has not seen is not planned for: it stays with the node, which
+            // opens it
             // once there is room.
             boolean room = !alone.formed() || Room.among(owned, alone);
             boolean has = alone.replicas().on(e.node()) || alone.shared().isPresent();

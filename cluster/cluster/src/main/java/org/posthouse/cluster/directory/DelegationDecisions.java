@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,16 +14,11 @@ import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
-import org.posthouse.cluster.directory.Delegation;
-import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.cluster.directory.DisplayNames;
-import org.posthouse.cluster.directory.SendRight;
-import org.posthouse.cluster.directory.UserRecords;
 
 /// Decides commands about team mailboxes and send-as, whose addresses are canonical.
 public final class DelegationDecisions {
-    /// For one address. More people come in by a list or an LDAP group.
+    /// The most grantees of one address. More people can be admitted through a list or an LDAP group.
     private static final int GRANTEES_MAX = 1000;
 
     private DelegationDecisions() {}
@@ -34,7 +29,7 @@ public final class DelegationDecisions {
                 users.add(new Command.AddUser(command.address(), "", command.virtualServer(), command.quotaBytes()));
         if (!objection.isEmpty()) {
             User user = image.directory().users().get(command.address());
-            return Coordinator.refused(
+            return Decision.refused(
                     user == null
                             ? objection
                             : user.team()
@@ -43,7 +38,7 @@ public final class DelegationDecisions {
         }
         User mailbox = users.last().withTeam(true).withDisplayName(DisplayNames.clean(command.displayName()));
         return DisplayNames.objection(command.displayName())
-                .map(Coordinator::refused)
+                .map(Decision::refused)
                 .orElseGet(() -> begin(
                         image,
                         mailbox,
@@ -58,7 +53,7 @@ public final class DelegationDecisions {
             return DirectoryDecisions.noUser(command.address());
         }
         if (user.team()) {
-            return Coordinator.refused(user.address() + " is a team mailbox already");
+            return Decision.refused(user.address() + " is a team mailbox already");
         }
         return begin(
                 image,
@@ -91,7 +86,7 @@ public final class DelegationDecisions {
         Set<String> members = new TreeSet<>(before.members());
         for (String member : command.leaving()) {
             if (!members.remove(member)) {
-                return Coordinator.refused(member + " is not among the members that 'posthouse mailbox show " + address
+                return Decision.refused(member + " is not among the members that 'posthouse mailbox show " + address
                         + "' lists; someone who belongs to a list or LDAP group is removed there");
             }
         }
@@ -125,7 +120,7 @@ public final class DelegationDecisions {
         String address = command.address();
         DirectoryImage directory = image.directory();
         if (!isUserOrList(directory, address)) {
-            return Coordinator.refused(noUserOrList(directory, address));
+            return Decision.refused(noUserOrList(directory, address));
         }
         Delegation before = directory.delegation(address);
         SortedMap<String, SendRight> delegates = new TreeMap<>(before.delegates());
@@ -134,7 +129,7 @@ public final class DelegationDecisions {
             if (!revokes) {
                 delegates.put(delegate, command.right());
             } else if (delegates.remove(delegate) == null) {
-                return Coordinator.refused(
+                return Decision.refused(
                         before.members().contains(delegate)
                                 ? delegate + " sends as a member of " + address + "; use 'posthouse mailbox"
                                         + " remove-member' or 'posthouse mailbox set --send'"
@@ -152,18 +147,18 @@ public final class DelegationDecisions {
                         + (membersSendMore ? ", but members " + may(before.membersSend(), "it") : ""));
     }
 
-    /// @param added grantees that are new in it
+    /// @param added the grantees that the command adds
     private static Decision put(
             ClusterImage image, String address, Delegation delegation, List<String> added, String done) {
         if (delegation.grantees().count() > GRANTEES_MAX) {
-            return Coordinator.refused(
+            return Decision.refused(
                     "an address has at most " + GRANTEES_MAX + " members and delegates; use a list or an LDAP group");
         }
         return added.stream()
                 .flatMap(grantee -> objection(image.directory(), address, grantee).stream())
                 .findFirst()
-                .map(Coordinator::refused)
-                .orElseGet(() -> Coordinator.decided(new AddressingEvent.DelegationPut(address, delegation), done));
+                .map(Decision::refused)
+                .orElseGet(() -> Decision.decided(new AddressingEvent.DelegationPut(address, delegation), done));
     }
 
     private static Optional<String> objection(DirectoryImage directory, String address, String grantee) {
@@ -193,7 +188,7 @@ public final class DelegationDecisions {
     }
 
     private static Decision noTeam(String address) {
-        return Coordinator.refused("no team mailbox " + address);
+        return Decision.refused("no team mailbox " + address);
     }
 
     private static String summary(Delegation team) {

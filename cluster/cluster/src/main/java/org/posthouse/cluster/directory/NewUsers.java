@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.directory.DirectoryImage;
 
-/// Users in the making, one or a thousand at a time: each is checked against what is there and those before it.
+/// Checks new users, one or a thousand at a time, against the directory and against each other.
 final class NewUsers {
     private final ClusterImage image;
     private final Map<String, Integer> users = new TreeMap<>(); // how many each virtual server has
@@ -25,9 +24,9 @@ final class NewUsers {
         image.directory().users().values().forEach(user -> users.merge(user.virtualServer(), 1, Integer::sum));
     }
 
-    /// One more.
+    /// Adds a user.
     ///
-    /// @return why that cannot be; empty if it can
+    /// @return why the user cannot be added; empty on success
     String add(Command.AddUser command) {
         String address = DirectoryDecisions.canonical(command.address());
         String objection = DirectoryDecisions.objection(image, address);
@@ -55,10 +54,10 @@ final class NewUsers {
         return "";
     }
 
-    /// One who was checked.
+    /// Adds a user who has been checked.
     DirectoryImage.User place(String address, String passwordHash, String server, long quotaBytes) {
         users.merge(server, 1, Integer::sum);
-        // A version is never there twice, so nobody ever had this name, and no domain has such a sign.
+        // Versions never repeat and no domain contains a #, so nobody ever had this name.
         String storeName =
                 image.featureLevel() < DirectoryImage.OWN_NAMES_LEVEL ? "" : address + "#" + (image.version() + 1);
         return new DirectoryImage.User(address, passwordHash, server, true, quotaBytes, storeName);
@@ -68,7 +67,7 @@ final class NewUsers {
         return image.virtualServers().get(server).policy().noNewUsers();
     }
 
-    /// One that takes new users, if there is any.
+    /// A virtual server that takes new users, if there is one.
     String emptiest() {
         return Collections.min(
                 image.virtualServers().keySet(),

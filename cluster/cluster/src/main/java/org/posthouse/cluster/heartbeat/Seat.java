@@ -1,4 +1,4 @@
-package org.posthouse.cluster.node;
+package org.posthouse.cluster.heartbeat;
 
 /// A seat in a Raft group's configuration, as wanted or as in force.
 ///

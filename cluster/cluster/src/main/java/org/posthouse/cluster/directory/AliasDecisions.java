@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,23 +9,22 @@ import org.posthouse.cluster.change.AddressingEvent;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.directory.DirectoryImage;
 
 /// Decides commands about aliases.
-final class AliasDecisions {
+public final class AliasDecisions {
     private static final int TARGETS_MAX = 1000;
 
     private AliasDecisions() {}
 
-    /// @param replaces whether there may be one of that address
-    static Decision add(ClusterImage image, String given, List<String> to, boolean replaces) {
+    /// @param replaces whether an alias with that address may exist already
+    public static Decision add(ClusterImage image, String given, List<String> to, boolean replaces) {
         DirectoryImage directory = image.directory();
         String address = DirectoryDecisions.canonical(given);
         if (fromLdap(image, address)) {
             return DirectoryDecisions.fromLdap("alias " + address);
         }
         boolean there = directory.aliases().containsKey(address);
-        // What stands for all others of a domain has no name before the sign.
+        // A catch-all alias has no name before the @.
         String objection = there && replaces
                 ? ""
                 : DirectoryDecisions.objection(image, address.startsWith("@") ? "any" + address : address);
@@ -33,18 +32,18 @@ final class AliasDecisions {
             objection = "alias " + address + " exists already";
         }
         if (!objection.isEmpty()) {
-            return Coordinator.refused(objection);
+            return Decision.refused(objection);
         }
         List<String> targets =
                 to.stream().map(DirectoryDecisions::canonical).distinct().toList();
         if (targets.isEmpty() || targets.size() > TARGETS_MAX) {
-            return Coordinator.refused("an alias must have 1 to " + TARGETS_MAX + " targets, not " + targets.size());
+            return Decision.refused("an alias must have 1 to " + TARGETS_MAX + " targets, not " + targets.size());
         }
         var alias = new DirectoryImage.Alias(address, targets);
         if (alias.folderHome().isPresent()) {
             return image.featureLevel() < ClusterImage.WEB_AND_NEWS_LEVEL
-                    ? Coordinator.refused("a public folder can have an address after 'posthouse upgrade --finish'")
-                    : Coordinator.decided(new Event.AliasPut(alias, false), address + " leads to a public folder");
+                    ? Decision.refused("a public folder can have an address after 'posthouse upgrade --finish'")
+                    : Decision.decided(new Event.AliasPut(alias, false), address + " leads to a public folder");
         }
         Optional<Decision> unknown = AddressingDecisions.unknown(image, targets);
         if (unknown.isPresent()) {
@@ -53,12 +52,12 @@ final class AliasDecisions {
         Set<String> servers = new TreeSet<>();
         if (!targets.stream()
                 .allMatch(target -> !target.equals(address) && walk(directory, target, address, servers))) {
-            return Coordinator.refused("alias " + address + " would lead to itself");
+            return Decision.refused("alias " + address + " would lead to itself");
         }
         boolean mailboxes = targets.stream()
                 .allMatch(target -> directory.users().containsKey(target)
                         || directory.aliases().containsKey(target));
-        return Coordinator.decided(
+        return Decision.decided(
                 mailboxes ? new Event.AliasPut(alias, servers.size() > 1) : new AddressingEvent.OutsideAliasPut(alias),
                 "alias " + address + " leads to " + targets);
     }
@@ -70,9 +69,9 @@ final class AliasDecisions {
                 .isPresent();
     }
 
-    /// Notes on which virtual servers those are that an address leads to.
+    /// Collects the virtual servers of the users to whom an address leads.
     ///
-    /// @return false if one of them is `from` again
+    /// @return false if the address leads back to `from`
     private static boolean walk(DirectoryImage directory, String address, String from, Set<String> servers) {
         DirectoryImage.User user = directory.users().get(address);
         if (user != null) {
@@ -85,15 +84,15 @@ final class AliasDecisions {
                         .allMatch(target -> !target.equals(from) && walk(directory, target, from, servers));
     }
 
-    static Decision remove(ClusterImage image, Command.RemoveAlias command) {
+    public static Decision remove(ClusterImage image, Command.RemoveAlias command) {
         String address = DirectoryDecisions.canonical(command.address());
         if (!image.directory().aliases().containsKey(address)) {
-            return Coordinator.refused("no alias " + address);
+            return Decision.refused("no alias " + address);
         }
         if (fromLdap(image, address)) {
             return DirectoryDecisions.fromLdap("alias " + address);
         }
         return AddressingDecisions.stillNamed(image.directory(), address)
-                .orElseGet(() -> Coordinator.decided(new Event.AliasRemoved(address), "alias " + address + " removed"));
+                .orElseGet(() -> Decision.decided(new Event.AliasRemoved(address), "alias " + address + " removed"));
     }
 }

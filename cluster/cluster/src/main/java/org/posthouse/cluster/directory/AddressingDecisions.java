@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.List;
 import java.util.Optional;
@@ -9,9 +9,6 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.AddressingEvent;
 import org.posthouse.cluster.change.Decision;
-import org.posthouse.cluster.directory.DirectoryImage;
-import org.posthouse.cluster.directory.Forward;
-import org.posthouse.cluster.directory.MailingList;
 import org.posthouse.cluster.flow.Connector;
 
 /// Decides commands about forwards, lists and hourly limits, whose addresses are canonical. Circles are not refused:
@@ -26,7 +23,7 @@ public final class AddressingDecisions {
     public static Decision setForward(ClusterImage image, Forward given) {
         String address = given.address();
         if (!image.directory().users().containsKey(address)) {
-            return Coordinator.refused(
+            return Decision.refused(
                     "no user " + address + "; an address without a mailbox is an alias ('posthouse alias add')");
         }
         if (forwardedByLdap(image, address)) {
@@ -39,11 +36,11 @@ public final class AddressingDecisions {
                 .distinct()
                 .toList();
         if (targets.isEmpty() || targets.size() > TARGETS_MAX) {
-            return Coordinator.refused(
+            return Decision.refused(
                     "a forward must have 1 to " + TARGETS_MAX + " other addresses, not " + targets.size());
         }
         return unknown(image, targets)
-                .orElseGet(() -> Coordinator.decided(
+                .orElseGet(() -> Decision.decided(
                         new AddressingEvent.ForwardPut(new Forward(address, targets, keepCopy)),
                         "mail for " + address + " goes on to " + String.join(", ", targets)
                                 + (keepCopy ? "; a copy is kept" : "; no copy is kept")));
@@ -61,9 +58,8 @@ public final class AddressingDecisions {
         }
 
         return image.directory().forwards().containsKey(address)
-                ? Coordinator.decided(
-                        new AddressingEvent.ForwardRemoved(address), "mail for " + address + " stays here")
-                : Coordinator.refused("mail for " + address + " is not forwarded");
+                ? Decision.decided(new AddressingEvent.ForwardRemoved(address), "mail for " + address + " stays here")
+                : Decision.refused("mail for " + address + " is not forwarded");
     }
 
     public static Decision addList(ClusterImage image, MailingList list) {
@@ -76,7 +72,7 @@ public final class AddressingDecisions {
                         list,
                         Stream.concat(list.members().stream(), list.senders().stream())
                                 .toList())
-                : Coordinator.refused(objection);
+                : Decision.refused(objection);
     }
 
     public static Decision setList(ClusterImage image, AddressingCommand.SetList command) {
@@ -103,7 +99,7 @@ public final class AddressingDecisions {
             if (command.joining()) {
                 members.add(member);
             } else if (!members.remove(member)) {
-                return Coordinator.refused(member + " is not a member of " + list.address());
+                return Decision.refused(member + " is not a member of " + list.address());
             }
         }
         var changed =
@@ -111,19 +107,18 @@ public final class AddressingDecisions {
         return put(image, changed, command.joining() ? command.members() : List.of());
     }
 
-    /// @param added addresses that are new in it
+    /// @param added the addresses that the command adds
     private static Decision put(ClusterImage image, MailingList list, List<String> added) {
         int members = list.members().size();
         if (!image.directory().users().containsKey(list.owner())) {
-            return Coordinator.refused(
+            return Decision.refused(
                     "the owner of a list must be a user of this cluster, which " + list.owner() + " is not");
         }
         if (members > MEMBERS_MAX || list.senders().size() > TARGETS_MAX) {
-            return Coordinator.refused(
-                    "a list has at most " + MEMBERS_MAX + " members and " + TARGETS_MAX + " senders");
+            return Decision.refused("a list has at most " + MEMBERS_MAX + " members and " + TARGETS_MAX + " senders");
         }
         return unknown(image, added)
-                .orElseGet(() -> Coordinator.decided(
+                .orElseGet(() -> Decision.decided(
                         new AddressingEvent.ListPut(list),
                         "list %s has %d member%s, its owner is %s, %s may post"
                                 .formatted(
@@ -140,11 +135,11 @@ public final class AddressingDecisions {
         }
         return stillNamed(image.directory(), address)
                 .orElseGet(() ->
-                        Coordinator.decided(new AddressingEvent.ListRemoved(address), "list " + address + " removed"));
+                        Decision.decided(new AddressingEvent.ListRemoved(address), "list " + address + " removed"));
     }
 
     private static Decision noList(String address) {
-        return Coordinator.refused("no list " + address);
+        return Decision.refused("no list " + address);
     }
 
     public static Decision setHourlyLimit(ClusterImage image, AddressingCommand.SetHourlyLimit command) {
@@ -153,11 +148,11 @@ public final class AddressingDecisions {
             return DirectoryDecisions.noUser(command.address());
         }
         if (command.recipients().orElse(0) < 0) {
-            return Coordinator.refused("the limit must be 0 (none) or more recipients");
+            return Decision.refused("the limit must be 0 (none) or more recipients");
         }
         var event = new AddressingEvent.HourlyLimitSet(command.address(), command.recipients());
         int limit = event.applyTo(image, 0, 0).directory().hourlyLimit(command.address());
-        return Coordinator.decided(
+        return Decision.decided(
                 event,
                 (all ? "users without a limit of their own" : command.address()) + " may write to "
                         + (limit == 0 ? "any number of" : limit) + " outside recipients an hour");
@@ -172,11 +167,11 @@ public final class AddressingDecisions {
                 continue;
             }
             if (at < 1 || !DirectoryDecisions.isDomain(domain) || DirectoryDecisions.hasSpace(target)) {
-                return Optional.of(Coordinator.refused("'" + target + "' is not a valid address (local@domain)"));
+                return Optional.of(Decision.refused("'" + target + "' is not a valid address (local@domain)"));
             }
             String real = image.directory().unaliased(target);
             if (!real.equals(target)) {
-                return Optional.of(Coordinator.refused(domain + " is a domain alias; use " + real));
+                return Optional.of(Decision.refused(domain + " is a domain alias; use " + real));
             }
             if (image.directory().domains().containsKey(domain)
                     && image.mailFlow()
@@ -189,7 +184,7 @@ public final class AddressingDecisions {
     }
 
     /// Refuses to remove an address that another depends on. A user who goes leaves all lists.
-    static Optional<Decision> stillNamed(DirectoryImage directory, String address) {
+    public static Optional<Decision> stillNamed(DirectoryImage directory, String address) {
         boolean user = directory.users().containsKey(address);
         Stream<String> aliases = directory.aliases().values().stream()
                 .filter(alias -> alias.targets().contains(address))
@@ -204,6 +199,6 @@ public final class AddressingDecisions {
                 .map(list -> "list " + list.address() + (user ? " is owned by " : " names "));
         return Stream.concat(aliases, Stream.concat(forwards, lists))
                 .findFirst()
-                .map(what -> Coordinator.refused(what + address + "; change or remove it first"));
+                .map(what -> Decision.refused(what + address + "; change or remove it first"));
     }
 }

@@ -1,11 +1,10 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.node;
 
 import java.util.Optional;
 import java.util.SortedSet;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
-import org.posthouse.cluster.node.Duty;
-import org.posthouse.cluster.node.NodeDecisions;
+import org.posthouse.cluster.coordinator.SharedPlanner;
 
 /// What a node does by itself about a virtual server in shared mode: has the image's owner take the folder over and
 /// open it, and anybody else let go.

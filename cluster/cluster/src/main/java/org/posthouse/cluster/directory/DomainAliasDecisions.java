@@ -1,4 +1,4 @@
-package org.posthouse.cluster.coordinator;
+package org.posthouse.cluster.directory;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,10 +8,7 @@ import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.Domain;
-import org.posthouse.cluster.directory.Forward;
-import org.posthouse.cluster.directory.MailingList;
 
 /// Decides which domain mirrors which. Aliases form no chains, so one lookup resolves an address.
 public final class DomainAliasDecisions {
@@ -27,7 +24,7 @@ public final class DomainAliasDecisions {
     /// @param of `""` makes it an ordinary domain
     static Decision set(ClusterImage image, Domain domain, String of) {
         if (image.featureLevel() < ClusterImage.RULES_LEVEL) {
-            return Coordinator.refused("domain aliases work after 'posthouse upgrade --finish'");
+            return Decision.refused("domain aliases work after 'posthouse upgrade --finish'");
         }
         String name = domain.name();
         Domain changed = new Domain(name, domain.postmaster(), DirectoryDecisions.canonical(of));
@@ -35,11 +32,11 @@ public final class DomainAliasDecisions {
                 ? new Event.DomainSet(changed)
                 : new Event.DomainAdded(changed);
         if (of.isEmpty()) {
-            return Coordinator.decided(event, name + " is not a domain alias any more");
+            return Decision.decided(event, name + " is not a domain alias any more");
         }
         return objection(image.directory(), name, changed.aliasOf())
-                .map(Coordinator::refused)
-                .orElseGet(() -> Coordinator.decided(
+                .map(Decision::refused)
+                .orElseGet(() -> Decision.decided(
                         event, "every address of " + changed.aliasOf() + " now also works in " + name));
     }
 
@@ -64,7 +61,7 @@ public final class DomainAliasDecisions {
                 .map(each -> "domain " + name + " has the alias " + each.name() + "; remove that first");
     }
 
-    /// Mail for such a target would bounce.
+    /// Looks for a target whose mail would bounce after the change.
     private static Optional<String> externalTarget(DirectoryImage directory, String name) {
         return Stream.of(
                         directory.aliases().values().stream().map(DirectoryImage.Alias::targets),
