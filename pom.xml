@@ -125,6 +125,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <error-prone.version>2.45.0</error-prone.version>
     <plexus-compiler.version>2.15.0</plexus-compiler.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <palantir-java-format.version>2.80.0</palantir-java-format.version>
     <!-- When a JVM of tests counts as hanging. -->
     <test.seconds>1200</test.seconds>
@@ -134,6 +135,8 @@
     <!-- For the nodes that tests start. They live for a minute: warming up would cost more than it saves. -->
     <test.nodes>-XX:TieredStopAtLevel=1 -Dposthouse.warm-up.after=3600</test.nodes>
     <test.optimising>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=6</test.optimising>
+    <!-- The profile coverage puts JaCoCo's agent here. -->
+    <test.coverage/>
   </properties>
 
   <dependencyManagement>
@@ -298,7 +301,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- Forty short-lived JVMs would each verify the same libraries' bytecode. The processes of clusters do verify. -->
-            <argLine>${test.heap} ${test.compiler} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
+            <argLine>@{test.coverage} ${test.heap} ${test.compiler} -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea</argLine>
             <forkedProcessTimeoutInSeconds>${test.seconds}</forkedProcessTimeoutInSeconds>
             <!-- Else as the file system lists them, which differs from clone to clone. -->
             <runOrder>alphabetical</runOrder>
@@ -338,33 +341,26 @@
 
   <profiles>
     <!-- On JDK 25 Maven compiles in its own process, which stays warm (.mvn/jvm.config opens javac to Error Prone).
-         On an older one it starts the toolchain's javac for each module. -->
+         On an older one, .mvn/javac passes all compilations to one JVM of JDK 25, which stays warm in the same way. -->
     <profile>
       <id>forked-compiler</id>
       <activation><jdk>(,25)</jdk></activation>
       <build>
         <plugins>
+          <!-- Only the tests need the toolchain. If it were chosen earlier, each compilation would warn that it is ignored. -->
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions><execution><id>default</id><phase>process-test-classes</phase></execution></executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>true</fork>
+              <executable>${maven.multiModuleProjectDirectory}/.mvn/javac</executable>
               <compilerArgs combine.children="append">
                 <!-- The same checks as in format-check. -->
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:EscapedEntity:OFF -Xep:UnnecessaryParentheses:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:ArrayRecordComponent:OFF</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-Xms512m</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
@@ -434,6 +430,31 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions><execution><id>default-test</id><phase>none</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Writes target/site/jacoco/index.html in each module: which of its lines its own tests have run. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>test.coverage</propertyName>
+                  <append>false</append>
+                  <includes><include>org.posthouse.*</include></includes>
+                </configuration>
+              </execution>
+              <execution><id>coverage-report</id><phase>test</phase><goals><goal>report</goal></goals></execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
