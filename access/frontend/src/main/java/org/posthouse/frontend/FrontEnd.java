@@ -272,7 +272,7 @@ public final class FrontEnd implements AutoCloseable {
     private void tellFailure(InetAddress address, String user) {
         LoginFailure failure = new LoginFailure(settings.name(), address, user);
         links.standing().stream().findFirst().ifPresent(node -> {
-            if (!node.notice(new Opening(LoginFailure.WORD, failure.fields()), NOTHING)) {
+            if (!LoginFailure.NOTICE.send(node, failure)) {
                 log.debug("Failed to report a failed login to {}", node.peer());
             }
         });

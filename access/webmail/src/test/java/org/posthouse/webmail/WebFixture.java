@@ -253,10 +253,7 @@ public final class WebFixture implements AutoCloseable {
                         Stream.of(rules, collections), more.apply(cluster).stream())
                 .toList());
         LinkServices services = new LinkServices();
-        services.register(
-                DirectoryService.VERIFY,
-                LinkServices::everyone,
-                new DirectoryService(cluster.directory, cluster.guard));
+        new DirectoryService(cluster.directory, cluster.guard).calls().forEach(offer -> offer.register(services));
         services.register(JmapRelay.SESSION, LinkServices::everyone, jmap);
         services.register(JmapRelay.KIND, LinkServices::everyone, new LinkService() {
             @Override

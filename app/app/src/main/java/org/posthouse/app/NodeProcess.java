@@ -35,6 +35,7 @@ import org.posthouse.delivery.DeliveryHead;
 import org.posthouse.delivery.NodeAddressBook;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.SpoolSpace;
+import org.posthouse.delivery.UserUpkeep;
 import org.posthouse.delivery.intake.DeliverService;
 import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.delivery.rules.SieveRules;
@@ -44,8 +45,11 @@ import org.posthouse.directory.Directory;
 import org.posthouse.directory.DirectoryService;
 import org.posthouse.directory.KeyFileTokens;
 import org.posthouse.directory.LoginGuard;
+import org.posthouse.directory.NodeProviders;
+import org.posthouse.directory.PasswordService;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.Redirects;
+import org.posthouse.directory.UsageService;
 import org.posthouse.feature.Feature;
 import org.posthouse.feature.Features;
 import org.posthouse.feature.LocalNode;
@@ -80,7 +84,6 @@ import org.posthouse.services.AgentCluster;
 import org.posthouse.services.AuditService;
 import org.posthouse.services.NodeAccess;
 import org.posthouse.services.NodeCertificates;
-import org.posthouse.services.NodeProviders;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.SessionsService;
 import org.posthouse.services.UpgradeService;
@@ -97,7 +100,6 @@ import org.posthouse.services.health.Readings;
 import org.posthouse.services.machine.NodeSetup;
 import org.posthouse.services.machine.SameMachine;
 import org.posthouse.services.machine.SystemdNotify;
-import org.posthouse.services.people.NodeUsers;
 import org.posthouse.services.protocol.CalendarCluster;
 import org.posthouse.services.protocol.NewsType;
 import org.posthouse.services.protocol.NodeFeeds;
@@ -151,13 +153,13 @@ public final class NodeProcess {
     private final TraceService trace;
     private final AgentCluster cluster = new AgentCluster(agent);
     private final Quarantines quarantines = new Quarantines(cluster);
-    private final NodeUsers users = new NodeUsers(cluster);
     private final LinkServices services = new LinkServices();
     private final AgentNode node;
     private final Features features;
     private final ClusterStores stores;
     private final ClockKeeper clock;
     private NodeCertificates certificates; // once it has started
+    private UsageService users;
     private ImapType imap;
     private Pop3Type pop3;
     private SmtpType smtp;
@@ -244,7 +246,7 @@ public final class NodeProcess {
         Egress egress = NodeEgress.of(setup, agent);
         OutgoingWay way = new OutgoingWay(setup, this::image, secrets);
         PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
-        NodeProviders providers = new NodeProviders(agent, secrets, hashes, KeyFileTokens.of(access, own));
+        NodeProviders providers = features.add(new NodeProviders(node, secrets, hashes, KeyFileTokens.of(access, own)));
         NodeImports imports = new NodeImports(agent, secrets, hashes);
         Directory directory = directory(hashes, providers, imports.logins(), redirects(secrets, way, egress));
         IncomingService incoming =
@@ -291,7 +293,6 @@ public final class NodeProcess {
         startOperatorServices(services, started);
         imports.start(services, () -> Stream.concat(imap.sessions(), pop3.sessions()));
         new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
-        providers.start(services);
         startScanning(services, book);
         new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
@@ -463,14 +464,10 @@ public final class NodeProcess {
     }
 
     private void services(Directory directory, LoginGuard guard, TransportType transport) {
-        DirectoryService lookUp = new DirectoryService(directory, guard);
-        services.register(DirectoryService.LOCATE, LinkServices::nodesAndFrontEnds, lookUp);
-        services.register(DirectoryService.VERIFY, LinkServices::nodesAndFrontEnds, lookUp);
-        services.register(DirectoryService.SALT, LinkServices::nodesAndFrontEnds, lookUp);
-        services.register(DirectoryService.SIGNED_IN, LinkServices::nodesAndFrontEnds, lookUp);
-        services.register(LoginSuccess.WORD, LinkServices::nodes, guard);
-        services.register(DirectoryService.MAY_POST, LinkServices::nodesAndFrontEnds, lookUp);
-        users.start(services, guard);
+        features.add(new DirectoryService(directory, guard));
+        features.add(new PasswordService(node, guard));
+        features.add(new UserUpkeep(node));
+        users = features.add(new UsageService(node, guard));
         trace.offer(services);
         clock.register(services);
         Quotas quotas = this::quota;
@@ -481,8 +478,7 @@ public final class NodeProcess {
         services.register(DeliverService.RECIPIENT, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.OUTGOING, LinkServices::nodesAndFrontEnds, deliver);
         services.register(DeliverService.HEARD, LinkServices::nodesAndFrontEnds, deliver);
-        services.register(
-                Renewal.KIND, LinkServices::everyone, new Renewal.Renewing(setup.authority(), this::notRenewed));
+        Renewal.offer(setup.authority(), this::notRenewed, node.clock()).register(services);
 
         services.register(QueueService.KIND, LinkServices::nodesAndOperators, new QueueService(transport::transports));
         services.register(

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.zip.GZIPOutputStream;
@@ -27,6 +26,9 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.LinkSettings;
 import org.posthouse.link.Opening;
 import org.posthouse.link.PeerIdentity;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.StatusPoll;
 import org.posthouse.services.machine.ClusterFolder;
@@ -78,8 +80,11 @@ class BusyNodeTest {
     void anUnansweredCallIsBusy() throws IOException {
         try (LinkServer _ = node();
                 ClusterControl control = ClusterControl.open(folder)) {
-            assertThatThrownBy(() ->
-                            control.call(node -> node.call(new Opening("status", new TreeMap<>()), new byte[0], SHORT)))
+            assertThatThrownBy(() -> control.calls()
+                            .call(
+                                    LinkCall.of("status", RequestCodec.NONE, Codec.BYTES)
+                                            .within(SHORT),
+                                    null))
                     .hasMessageStartingWith("n1 is busy");
             assertThat(StatusPoll.of(control.standing(), LONG, SHORT).late()).containsExactly("node:n1");
         }

@@ -44,6 +44,7 @@ import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command.AddUser;
 import org.posthouse.cluster.change.Event;
 import org.posthouse.directory.DirectoryClient;
+import org.posthouse.directory.NodeProviders;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.frontend.FrontEnd;
 import org.posthouse.link.Link;
@@ -57,7 +58,6 @@ import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.Secret;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
-import org.posthouse.services.NodeProviders;
 import org.posthouse.services.SessionsService;
 import org.posthouse.services.flow.DkimKeys;
 import org.posthouse.services.flow.QueueService;
@@ -314,7 +314,7 @@ class TrustTest {
                 TraceService.FIND,
                 "probe",
                 QueueService.KIND,
-                NodeProviders.WRONG_PASSWORD,
+                NodeProviders.WRONG_PASSWORD.name(),
                 SessionsService.KIND,
                 LoginSuccess.WORD)) {
             assertThatThrownBy(() -> link.call(new Opening(kind, new TreeMap<>()), new byte[0], Wait.PATIENCE))

@@ -11,9 +11,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.ClockReport;
 import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
@@ -21,13 +23,23 @@ import org.slf4j.LoggerFactory;
 
 /// Looks after the [TrustedClock] of a node or front end: compares it with the nodes' clocks, and keeps it in a file
 /// for the next start.
-public final class ClockKeeper implements LinkService {
-    private static final String KIND = "clock";
-    private static final String ACCEPT = "clock-accept";
+public final class ClockKeeper {
+    /// Later releases may add words to the answer.
+    private static final Codec<ClockReport> REPORT =
+            Codec.text(report -> report.trusted() + " " + report.wall() + " " + report.witness(), ClockKeeper::parse);
+
+    /// Asks a node for the time.
+    public static final LinkCall<Void, ClockReport> TIME = LinkCall.of("clock", RequestCodec.NONE, REPORT)
+            .from(LinkServices::everyone)
+            .mayRepeat()
+            .within(Duration.ofSeconds(1));
+
+    /// Tells a node that its wall clock is right. It is a witness afterwards, unless its peers contradict that clock.
+    public static final LinkCall<Void, ClockReport> ACCEPT =
+            LinkCall.of("clock-accept", RequestCodec.NONE, REPORT).from(LinkServices::nodesAndFullOperators);
+
     private static final String FILE = "clock";
     private static final Duration ASK_EVERY = Duration.ofSeconds(2);
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
-    private static final Duration ACCEPTED_WITHIN = Duration.ofSeconds(30);
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
     /// A starting process asks more often, to have its peers' word before it owns anything.
@@ -62,8 +74,8 @@ public final class ClockKeeper implements LinkService {
 
     /// Answers the peers and operators of a node.
     public void register(LinkServices services) {
-        services.registerVital(KIND, LinkServices::everyone, this);
-        services.register(ACCEPT, LinkServices::nodesAndFullOperators, this);
+        TIME.answeredBy((_, _) -> clock.report()).vital().register(services);
+        ACCEPT.answeredBy((caller, _) -> accept(caller.peer())).register(services);
     }
 
     /// Keeps the clock until the process ends.
@@ -109,7 +121,7 @@ public final class ClockKeeper implements LinkService {
         List<ClockReport> answers = new ArrayList<>();
         for (Link node : nodes.get()) {
             try {
-                answers.add(ask(node));
+                answers.add(TIME.ask(node, null));
             } catch (IOException e) {
                 // A node of an earlier release does not know the call.
                 LOG.debug("Failed to ask {} for the time, will retry: {}", node.peer(), e.getMessage());
@@ -134,35 +146,19 @@ public final class ClockKeeper implements LinkService {
         }
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) {
-        if (head.kind().equals(ACCEPT)) {
-            LOG.info("{} confirms this machine's clock.", from.peer());
-            compare(true);
-            save();
-        }
-        ClockReport report = clock.report();
-        return (report.trusted() + " " + report.wall() + " " + report.witness()).getBytes(US_ASCII);
+    private ClockReport accept(String by) {
+        LOG.info("{} confirms this machine's clock.", by);
+        compare(true);
+        save();
+        return clock.report();
     }
 
-    /// Asks a node for the time.
-    public static ClockReport ask(Link node) throws IOException {
-        return call(node, KIND, ANSWER_MAX);
-    }
-
-    /// Tells a node that its wall clock is right. It is a witness afterwards, unless its peers contradict that clock.
-    public static ClockReport accept(Link node) throws IOException {
-        return call(node, ACCEPT, ACCEPTED_WITHIN);
-    }
-
-    /// Later releases may add words to the answer.
-    private static ClockReport call(Link node, String kind, Duration deadline) throws IOException {
-        byte[] answer = node.call(new Opening(kind, new TreeMap<>()), new byte[0], deadline);
-        String[] words = new String(answer, US_ASCII).split(" ", -1);
+    private static ClockReport parse(String answer) throws IOException {
+        String[] words = answer.split(" ", -1);
         try {
             return new ClockReport(Long.parseLong(words[0]), Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new IOException(node.peer() + " sent a malformed time", e);
+            throw new IOException("the node sent a malformed time", e);
         }
     }
 }

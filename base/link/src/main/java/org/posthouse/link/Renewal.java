@@ -10,10 +10,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
 import org.posthouse.wire.TrustedClock;
@@ -21,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps a process's certificates from ending: when two thirds of the time of one are over, it has it renewed where
-/// the authority's key is, by [Renewing] at the other end of a link, or in this process where that is beside it. Both
+/// the authority's key is, by [#offer] at the other end of a link, or in this process where that is beside it. Both
 /// its certificate towards peers and, unless that is somebody else's, the one that mail clients see.
 ///
 /// A certificate that is not valid yet was issued by a clock that was ahead, and is reissued at once.
@@ -29,14 +32,18 @@ import org.slf4j.LoggerFactory;
 ///
 /// The key stays, and so do links: a renewed certificate counts as the one before ([PeerCertificate]).
 public final class Renewal implements AutoCloseable {
-    /// Kind of the call: a certificate, answered by one that is good for longer.
-    public static final String KIND = "renew-certificate";
+    private static final Codec<X509Certificate> DER = Codec.of(Renewal::der, Renewal::certificate);
+
+    /// Exchanges a certificate for one that is good for longer.
+    static final LinkCall<X509Certificate, X509Certificate> CALL = LinkCall.of(
+                    "renew-certificate", RequestCodec.body(DER), DER)
+            .from(LinkServices::everyone)
+            .within(Duration.ofSeconds(10));
 
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration DROP_EVERY = Duration.ofSeconds(2);
     private static final int LOOKS_MIN = 50; // in the life of a certificate
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
 
     private final PeerIdentity identity;
@@ -195,16 +202,13 @@ public final class Renewal implements AutoCloseable {
         }
         for (Link peer : peers.get()) {
             try {
-                byte[] answer = peer.call(new Opening(KIND, new TreeMap<>()), certificate.getEncoded(), ANSWER_MAX);
-                X509Certificate renewed = Pem.fromDer(answer);
+                X509Certificate renewed = CALL.ask(peer, certificate);
                 if (early(certificate) && early(renewed)) {
                     throw new IOException("its clock is ahead of this machine's; correct the one that is wrong");
                 }
                 return identity.chain(renewed);
             } catch (IOException e) {
                 last = peer.peer() + ": " + e.getMessage();
-            } catch (GeneralSecurityException e) {
-                last = peer.peer() + " sent an invalid response: " + e.getMessage();
             }
         }
         throw new IOException("the authority's folder ca/ must be on the machine of a running node; " + last);
@@ -215,55 +219,51 @@ public final class Renewal implements AutoCloseable {
         closed.countDown();
     }
 
-    /// The other end: renews for whoever shows the certificate, where the authority's key is.
-    public static final class Renewing implements LinkService {
-        private final Path authority;
-        private final Supplier<Optional<String>> objection;
-        private final TrustedClock clock;
-
-        /// @param authority folder where the authority's key may be, now or later
-        /// @param objection why certificates of nodes are not to be renewed now, if they are not
-        public Renewing(Path authority, Supplier<Optional<String>> objection) {
-            this(authority, objection, TrustedClock.system());
-        }
-
-        Renewing(Path authority, Supplier<Optional<String>> objection, TrustedClock clock) {
-            this.clock = clock;
-            this.authority = authority;
-            this.objection = objection;
-        }
-
-        @Override
-        public byte[] call(Link from, Opening head, byte[] request) throws IOException {
+    /// Returns the other end, which renews for whoever shows the certificate.
+    ///
+    /// @param authority folder where the authority's key may be, now or later
+    /// @param objection why certificates of nodes are not to be renewed now, if they are not
+    public static Offer offer(Path authority, Supplier<Optional<String>> objection, TrustedClock clock) {
+        return CALL.answeredBy((caller, before) -> {
             if (!Authority.exists(authority)) {
                 throw new IOException("the authority is not here");
             }
-            try {
-                X509Certificate before = Pem.fromDer(request);
-                if (clock.doubted() && !early(before)) {
-                    throw new IOException("the clock of the machine with the authority is in doubt");
-                }
-                Optional<String> name = PeerIdentity.peerName(before);
-                if (name.isPresent()) {
-                    requireOwn(from, before);
-                    Optional<String> not = from.peer().startsWith("node:") ? objection.get() : Optional.empty();
-                    if (not.isPresent()) {
-                        throw new IOException(not.get());
-                    }
-                }
-                return Authority.open(authority).renewed(before).getFirst().getEncoded();
-            } catch (GeneralSecurityException e) {
-                throw new IOException("invalid certificate: " + e.getMessage(), e);
+            if (clock.doubted() && !early(before)) {
+                throw new IOException("the clock of the machine with the authority is in doubt");
             }
-        }
+            if (PeerIdentity.peerName(before).isPresent()) {
+                requireOwn(caller.remote(), before);
+                Optional<String> not = LinkServices.nodes(caller.peer()) ? objection.get() : Optional.empty();
+                if (not.isPresent()) {
+                    throw new IOException(not.get());
+                }
+            }
+            return Authority.open(authority).renewed(before).getFirst();
+        });
+    }
 
-        /// A refused certificate makes no link, so none is renewed.
-        private static void requireOwn(Link from, X509Certificate certificate) throws IOException {
-            if (!from.certificate()
-                    .fingerprint()
-                    .equals(PeerCertificate.of(certificate).fingerprint())) {
-                throw new IOException("that is not the certificate that " + from.peer() + " presented");
-            }
+    /// A refused certificate makes no link, so none is renewed.
+    private static void requireOwn(Link from, X509Certificate certificate) throws IOException {
+        if (!from.certificate()
+                .fingerprint()
+                .equals(PeerCertificate.of(certificate).fingerprint())) {
+            throw new IOException("that is not the certificate that " + from.peer() + " presented");
+        }
+    }
+
+    private static byte[] der(X509Certificate certificate) throws IOException {
+        try {
+            return certificate.getEncoded();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("invalid certificate: " + e.getMessage(), e);
+        }
+    }
+
+    private static X509Certificate certificate(byte[] der) throws IOException {
+        try {
+            return Pem.fromDer(der);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("invalid certificate: " + e.getMessage(), e);
         }
     }
 }

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.RequestCodec;
 import org.posthouse.wire.Pem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,15 +27,25 @@ import org.slf4j.event.Level;
 
 /// Carries out the steps of an [AuthorityReplacement] in a node or front end. A node does so for itself and for the
 /// operator's folder on its machine, and passes the calls on to front ends, which operators cannot reach.
-public final class TrustService implements LinkService {
-    /// Kind of the call. Its field `step` names a [Step], and `holder` the [KeyHolder] that it is for.
-    static final String KIND = "replace-authority";
-
-    /// Kind of the call that asks a node whether it trusts only one authority. It answers as [Step#DROP] asks.
-    private static final String DROPPED = "authority-dropped";
-
+public final class TrustService {
     private static final Duration RELAY_MAX = Duration.ofSeconds(5);
-    private static final Duration ANSWER_MAX = RELAY_MAX.multipliedBy(2);
+
+    /// Has a node carry out a step, or pass it on.
+    static final LinkCall<Request, String> STEP = LinkCall.of(
+                    "replace-authority", new RequestCodec<>(Request::encode, Request::decode), Codec.TEXT)
+            .from(LinkServices::operators)
+            .within(RELAY_MAX.multipliedBy(2));
+
+    /// A step that a node passes on to a front end.
+    private static final LinkCall<Request, String> RELAYED =
+            STEP.from(LinkServices::nodes).within(RELAY_MAX);
+
+    /// Asks a node whether it trusts only one authority. Its answer is a request for [Step#DROP].
+    private static final LinkCall<Void, String> DROPPED = LinkCall.of(
+                    "authority-dropped", RequestCodec.NONE, Codec.TEXT)
+            .from(LinkServices::everyone)
+            .within(RELAY_MAX);
+
     private static final Logger LOG = LoggerFactory.getLogger(TrustService.class);
 
     private final PeerIdentity identity;
@@ -57,6 +70,21 @@ public final class TrustService implements LinkService {
         DROP
     }
 
+    /// A step for one holder of a key.
+    record Request(Step step, KeyHolder holder, String text) {
+        private RequestCodec.Encoded encode() {
+            return new RequestCodec.Encoded(
+                    Map.of("step", step.name(), "holder", holder.toString()), text.getBytes(US_ASCII));
+        }
+
+        private static Request decode(Opening head, byte[] body) {
+            return new Request(
+                    Step.valueOf(head.field("step")),
+                    KeyHolder.parse(head.field("holder")),
+                    new String(body, US_ASCII));
+        }
+    }
+
     /// @param authority where a node's machine may have the authority's key
     TrustService(PeerIdentity identity, Optional<Path> authority, Supplier<List<Link>> frontEnds) {
         this.identity = identity;
@@ -68,17 +96,17 @@ public final class TrustService implements LinkService {
     public static void ofNode(
             LinkServices services, PeerIdentity identity, Path authority, Supplier<List<Link>> frontEnds) {
         TrustService service = new TrustService(identity, Optional.of(authority), frontEnds);
-        services.registerVital(KIND, LinkServices::operators, service);
-        services.register(DROPPED, LinkServices::everyone, service);
+        STEP.answeredBy(service::answer).vital().register(services);
+        DROPPED.answeredBy((_, _) -> service.dropped()).register(services);
     }
 
     public static void ofFrontEnd(LinkServices services, PeerIdentity identity) {
-        services.registerVital(KIND, LinkServices::nodes, new TrustService(identity, Optional.empty(), List::of));
+        TrustService service = new TrustService(identity, Optional.empty(), List::of);
+        RELAYED.answeredBy(service::answer).vital().register(services);
     }
 
     static String ask(Link node, Step step, KeyHolder holder, String request) throws IOException {
-        Opening head = new Opening(KIND, new TreeMap<>(Map.of("step", step.name(), "holder", holder.toString())));
-        return new String(node.call(head, request.getBytes(US_ASCII), ANSWER_MAX), US_ASCII);
+        return STEP.ask(node, new Request(step, holder, request));
     }
 
     static String dropping(X509Certificate kept, Collection<KeyHolder> carried) throws IOException {
@@ -102,9 +130,8 @@ public final class TrustService implements LinkService {
                             .filter(shown -> Trust.signed(newest, shown))
                             .isPresent()) {
                 try {
-                    byte[] answer = node.call(new Opening(DROPPED, new TreeMap<>()), new byte[0], RELAY_MAX);
                     var _ = new TrustService(identity, Optional.empty(), List::of)
-                            .own(Step.DROP, new String(answer, US_ASCII), node.peer());
+                            .own(Step.DROP, DROPPED.ask(node, null), node.peer());
                 } catch (IOException e) {
                     LOG.debug("The earlier CA is not dropped yet: {}", e.getMessage());
                 }
@@ -112,29 +139,27 @@ public final class TrustService implements LinkService {
         }
     }
 
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        if (head.kind().equals(DROPPED)) {
-            List<X509Certificate> trusted = identity.authorities();
-            if (trusted.size() > 1) {
-                throw new IOException("several authorities are trusted here");
-            }
-            return dropping(trusted.getFirst(), identity.revocation().carried()).getBytes(US_ASCII);
+    private String dropped() throws IOException {
+        List<X509Certificate> trusted = identity.authorities();
+        if (trusted.size() > 1) {
+            throw new IOException("several authorities are trusted here");
         }
-        Step step = Step.valueOf(head.field("step"));
-        KeyHolder holder = KeyHolder.parse(head.field("holder"));
-        String text = new String(request, US_ASCII);
+        return dropping(trusted.getFirst(), identity.revocation().carried());
+    }
+
+    private String answer(CallContext caller, Request request) throws IOException {
+        KeyHolder holder = request.holder();
         if (holder.equals(KeyHolder.of(identity.shown()))) {
-            return own(step, text, from.peer()).getBytes(US_ASCII);
+            return own(request.step(), request.text(), caller.peer());
         }
         Optional<TlsFolder> operator = operator();
         if (operator.isPresent() && holder.equals(KeyHolder.of(operator.get().own()))) {
-            return apply(operator.get(), step, text, from.peer()).getBytes(US_ASCII);
+            return apply(operator.get(), request.step(), request.text(), caller.peer());
         }
         for (Link frontEnd : frontEnds.get()) {
             if (frontEnd.up() && holder(frontEnd).equals(holder)) {
                 try {
-                    return frontEnd.call(head, request, RELAY_MAX);
+                    return RELAYED.ask(frontEnd, request);
                 } catch (UnknownKindException e) {
                     throw new IOException("it runs an earlier release; upgrade it", e);
                 }

@@ -31,6 +31,7 @@ import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.Pem;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 
 /// Two nodes, a front end and two operators go over to a new authority. The machine of `n1` has `ca/`.
 @Timeout(180)
@@ -88,7 +89,7 @@ class AuthorityReplacementTest {
         PeerIdentity identity = issue("node:" + name, name + "/node");
         LinkServices services = new LinkServices();
         Path beside = folder.resolve(name).resolve("ca");
-        services.register(Renewal.KIND, LinkServices::everyone, new Renewal.Renewing(beside, Optional::empty));
+        Renewal.offer(beside, Optional::empty, TrustedClock.system()).register(services);
         TrustService.ofNode(services, identity, beside, () -> servers.get(identity.name()).links().stream()
                 .filter(link -> link.peer().startsWith("front-end:"))
                 .toList());

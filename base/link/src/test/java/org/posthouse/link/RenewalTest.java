@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.testkit.Wait;
 import org.posthouse.wire.TlsIdentity;
+import org.posthouse.wire.TrustedClock;
 
 /// Certificates that end soon go on.
 @Timeout(180)
@@ -49,7 +50,7 @@ class RenewalTest {
     }
 
     private void offer(Supplier<Optional<String>> objection) {
-        pair.offered.register(Renewal.KIND, LinkServices::everyone, new Renewal.Renewing(ca, objection));
+        Renewal.offer(ca, objection, TrustedClock.system()).register(pair.offered);
     }
 
     @Test
@@ -92,7 +93,8 @@ class RenewalTest {
         offer(Optional::empty);
         Link link = pair.link();
         for (X509Certificate other : List.of(pair.node.shown(), pair.authority.certificate())) {
-            assertThatThrownBy(() -> link.call(LinkPair.opening(Renewal.KIND), other.getEncoded(), LinkPair.SOON))
+            assertThatThrownBy(
+                            () -> link.call(LinkPair.opening(Renewal.CALL.name()), other.getEncoded(), LinkPair.SOON))
                     .isInstanceOf(RemoteException.class)
                     .hasMessageMatching(".*(not the certificate that front-end:f1 presented|of an authority).*");
         }
@@ -109,12 +111,15 @@ class RenewalTest {
         try (Links links = new Links(n2, new LinkServices(), LinkSettings.DEFAULT)) {
             links.peers(Map.of("node:n1", pair.server.address()));
             Link link = links.await("node:n1", LinkPair.SOON);
-            assertThatThrownBy(() ->
-                            link.call(LinkPair.opening(Renewal.KIND), n2.shown().getEncoded(), LinkPair.SOON))
+            assertThatThrownBy(() -> link.call(
+                            LinkPair.opening(Renewal.CALL.name()), n2.shown().getEncoded(), LinkPair.SOON))
                     .hasMessageContaining("not yet");
         }
         byte[] renewed = pair.link()
-                .call(LinkPair.opening(Renewal.KIND), pair.frontEnd.shown().getEncoded(), LinkPair.SOON);
+                .call(
+                        LinkPair.opening(Renewal.CALL.name()),
+                        pair.frontEnd.shown().getEncoded(),
+                        LinkPair.SOON);
         assertThat(renewed).isNotEqualTo(pair.frontEnd.shown().getEncoded());
     }
 

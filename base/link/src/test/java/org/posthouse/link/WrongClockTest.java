@@ -68,7 +68,7 @@ class WrongClockTest {
         off(300).issueServer(
                         List.of("mail.example.org"), spoiled.folder().resolve(TlsIdentity.SERVER_KEY_FILE), server);
         String fingerprint = spoiled.certificate().fingerprint();
-        pair.offered.register(Renewal.KIND, LinkServices::everyone, new Renewal.Renewing(ca, Optional::empty));
+        Renewal.offer(ca, Optional::empty, TrustedClock.system()).register(pair.offered);
         pair.server.close();
         try (LinkServer n1 = LinkServer.start(pair.server.address(), node, pair.offered, LinkSettings.DEFAULT);
                 Links links = new Links(spoiled, new LinkServices(), LinkSettings.DEFAULT);
@@ -91,10 +91,10 @@ class WrongClockTest {
         new Renewal(pair.node, ca, List::of, jumped).look();
         assertThat(validNow(server)).isFalse();
 
-        pair.offered.register(Renewal.KIND, LinkServices::everyone, new Renewal.Renewing(ca, Optional::empty, jumped));
+        Renewal.offer(ca, Optional::empty, jumped).register(pair.offered);
         Link link = pair.link();
         byte[] own = pair.frontEnd.shown().getEncoded();
-        assertThatThrownBy(() -> link.call(LinkPair.opening(Renewal.KIND), own, LinkPair.SOON))
+        assertThatThrownBy(() -> link.call(LinkPair.opening(Renewal.CALL.name()), own, LinkPair.SOON))
                 .hasMessageContaining("in doubt");
 
         jumped.hear(List.of(), true);

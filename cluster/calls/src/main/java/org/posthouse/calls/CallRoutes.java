@@ -15,8 +15,15 @@ public interface CallRoutes {
     /// Returns the link to a node if it is up. Does not wait: the node may be dead, and the next image name another.
     Optional<Link> link(String node);
 
-    /// Returns the links to nodes that are up.
+    /// Returns the links to nodes that are up, in the order in which to ask them.
     List<Link> nodes() throws IOException;
+
+    /// Returns what to throw when no node has answered a call.
+    ///
+    /// @param timedOut the nodes that are connected but did not answer in time
+    default IOException unanswered(IOException last, List<String> timedOut) {
+        return last;
+    }
 
     /// Returns this process if it is a node, which has no link to itself.
     default Optional<Self> self() {

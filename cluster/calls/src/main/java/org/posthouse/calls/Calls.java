@@ -1,9 +1,12 @@
 package org.posthouse.calls;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -100,17 +103,7 @@ public final class Calls {
     /// @throws IOException if a node refuses, or none answers
     public <Q, A> SortedMap<String, A> callAll(LinkCall<Q, A> call, Q request) throws IOException {
         SortedMap<String, A> answers = new TreeMap<>();
-        IOException failure = new IOException("no node can be reached");
-        for (String node : reachable(call)) {
-            try {
-                answers.put(node, at(node, call, request, Map.of()));
-            } catch (IOException e) {
-                failure = unlessRefused(e);
-            }
-        }
-        if (answers.isEmpty()) {
-            throw failure;
-        }
+        inTurn(call, request, answers, true);
         return answers;
     }
 
@@ -132,25 +125,37 @@ public final class Calls {
     }
 
     private <Q, A> A atAnyNode(LinkCall<Q, A> call, Q request) throws IOException {
+        SortedMap<String, A> answers = new TreeMap<>();
+        inTurn(call, request, answers, false);
+        return answers.get(answers.firstKey());
+    }
+
+    /// Asks the nodes one after the other: all of them, or until one answers.
+    private <Q, A> void inTurn(LinkCall<Q, A> call, Q request, Map<String, A> answers, boolean all) throws IOException {
         IOException failure = new IOException("no node can be reached");
+        List<String> timedOut = new ArrayList<>();
         for (String node : reachable(call)) {
             try {
-                return at(node, call, request, Map.of());
+                answers.put(node, at(node, call, request, Map.of()));
+                if (!all) {
+                    return;
+                }
             } catch (IOException e) {
-                failure = unlessRefused(e);
-                if (!call.repeatable() && !(e instanceof CallRefusedException)) {
+                if (e instanceof CallRefusedException refusal && refusal.reason() != Reason.NOT_OWNER) {
+                    throw refusal;
+                }
+                failure = e;
+                if (e instanceof SocketTimeoutException) {
+                    timedOut.add(node);
+                }
+                if (!all && !call.repeatable() && !(e instanceof CallRefusedException)) {
                     break;
                 }
             }
         }
-        throw failure;
-    }
-
-    private static IOException unlessRefused(IOException failure) throws CallRefusedException {
-        if (failure instanceof CallRefusedException refusal && refusal.reason() != Reason.NOT_OWNER) {
-            throw refusal;
+        if (answers.isEmpty()) {
+            throw all && timedOut.isEmpty() ? failure : routes.unanswered(failure, timedOut);
         }
-        return failure;
     }
 
     /// Lists this node first.

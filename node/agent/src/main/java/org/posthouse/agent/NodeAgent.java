@@ -43,7 +43,6 @@ import org.posthouse.link.LinkListener;
 import org.posthouse.link.LinkServer;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
 import org.posthouse.login.LoginFailure;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.mailstore.MailStore;
@@ -488,12 +487,7 @@ public final class NodeAgent implements AutoCloseable {
     /// Tells the other nodes and the front ends; returns at once.
     public void tell(LoginSuccess success) {
         routes.publish(success);
-        tellNodes(new Opening(LoginSuccess.WORD, new TreeMap<>(Map.of("line", success.line()))));
-    }
-
-    /// Sends a notice to the other nodes that are reachable; returns at once.
-    public void tellNodes(Opening notice) {
-        links.standing().forEach(node -> node.notice(notice, new byte[0]));
+        links.standing().forEach(node -> LoginSuccess.NOTICE.send(node, success));
     }
 
     /// Where this agent takes links.

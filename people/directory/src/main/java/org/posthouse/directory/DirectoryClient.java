@@ -1,19 +1,14 @@
 package org.posthouse.directory;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.posthouse.cluster.directory.SendRight;
 import org.posthouse.link.Link;
-import org.posthouse.link.Opening;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
-import org.posthouse.login.Secret;
 
 /// A front end's side of [DirectoryService].
 public final class DirectoryClient {
@@ -60,7 +55,9 @@ public final class DirectoryClient {
     ///
     /// @throws IOException if this node cannot say now: ask another, or later
     public static Located locate(Link node, String address, Duration deadline) throws IOException {
-        String answer = call(node, DirectoryService.LOCATE, Map.of("address", address), new byte[0], deadline);
+        String answer = DirectoryService.LOCATE
+                .within(deadline)
+                .ask(node, new DirectoryService.Lookup(address, Optional.empty()));
         String[] words = answer.split(" ", 2);
         return switch (words[0]) {
             case "local" -> Located.local(words[1]);
@@ -83,9 +80,9 @@ public final class DirectoryClient {
     /// @throws IOException if this node cannot say now: ask another, or later
     public static Optional<Delegates.Access> delegated(Link node, String user, String address, Duration deadline)
             throws IOException {
-        Map<String, String> fields = Map.of("address", address, DirectoryService.DELEGATE, user);
-        String[] words = call(node, DirectoryService.LOCATE, fields, new byte[0], deadline)
-                .split(" ", 4);
+        var lookup = new DirectoryService.Lookup(address, Optional.of(user));
+        String[] words =
+                DirectoryService.LOCATE.within(deadline).ask(node, lookup).split(" ", 4);
         return words[0].equals(DirectoryService.GRANTED)
                 ? Optional.of(
                         new Delegates.Access(words[3], Boolean.parseBoolean(words[2]), SendRight.valueOf(words[1])))
@@ -97,8 +94,9 @@ public final class DirectoryClient {
     /// @throws IOException if this node cannot say now: ask another, or later
     public static boolean mayPost(Link node, String list, String sender, String account, Duration deadline)
             throws IOException {
-        Map<String, String> fields = Map.of("list", list, "sender", sender, "account", account);
-        return Boolean.parseBoolean(call(node, DirectoryService.MAY_POST, fields, new byte[0], deadline));
+        return DirectoryService.MAY_POST
+                .within(deadline)
+                .ask(node, new DirectoryService.Posting(list, sender, account));
     }
 
     /// Asks a node to check a secret.
@@ -106,16 +104,8 @@ public final class DirectoryClient {
     /// @return the user, or empty if name and secret do not belong together
     /// @throws IOException if this node cannot say now: ask another, or later
     public static Optional<Verified> verify(Link node, Credentials credentials, Duration deadline) throws IOException {
-        Secret secret = credentials.secret();
-        String client = credentials
-                .client()
-                .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
-                .orElse("");
-        Map<String, String> fields =
-                Map.of("user", credentials.user(), "kind", secret.kind(), DirectoryService.CLIENT, client);
-        byte[] request = secret.text().getBytes(StandardCharsets.UTF_8);
         String[] words =
-                call(node, DirectoryService.VERIFY, fields, request, deadline).split(" ", 5);
+                DirectoryService.VERIFY.within(deadline).ask(node, credentials).split(" ", 5);
         long generation = words.length == 5 ? Long.parseLong(words[4]) : NO_GENERATION;
         return words[0].equals("accepted")
                 ? Optional.of(new Verified(words[1], words[2], words[3], generation))
@@ -126,26 +116,13 @@ public final class DirectoryClient {
     ///
     /// @throws IOException if this node cannot say now: ask another, or later
     public static boolean signedIn(Link node, String user, long generation, Duration deadline) throws IOException {
-        Map<String, String> fields = Map.of("user", user, "generation", Long.toString(generation));
-        return Boolean.parseBoolean(call(node, DirectoryService.SIGNED_IN, fields, new byte[0], deadline));
+        return DirectoryService.SIGNED_IN.within(deadline).ask(node, new DirectoryService.Login(user, generation));
     }
 
     /// Asks a node for the salt of a user, with which a client makes its SCRAM proof.
     ///
     /// @throws IOException if this node cannot say now: ask another, or later
     public static ScramSalt salt(Link node, String user, Duration deadline) throws IOException {
-        String[] words = call(node, DirectoryService.SALT, Map.of("user", user), new byte[0], deadline)
-                .split(" ");
-        try {
-            return new ScramSalt(words[0], Integer.parseInt(words[1]));
-        } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException(node.peer() + " sent an unexpected response to 'salt'", e);
-        }
-    }
-
-    private static String call(Link node, String kind, Map<String, String> fields, byte[] request, Duration deadline)
-            throws IOException {
-        byte[] answer = node.call(new Opening(kind, new TreeMap<>(fields)), request, deadline);
-        return new String(answer, StandardCharsets.UTF_8);
+        return DirectoryService.SALT.within(deadline).ask(node, user);
     }
 }

@@ -3,43 +3,82 @@ package org.posthouse.directory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
+import org.posthouse.feature.Feature;
+import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.Sasl.Credentials;
 import org.posthouse.login.ScramSalt;
 import org.posthouse.login.Secret;
 
-/// Answers front ends: call `locate` (field `address`), call `verify` (fields `user` and `kind`, the secret of
-/// that kind as request), call `salt` (field `user`), and call `signed-in` (fields `user` and `generation`).
-/// With the field `delegate`, `locate` tells instead whether that user may send from the address; a node of an
-/// earlier release ignores the field, and so grants nothing.
-/// With the field `client`, an address or `""`, `verify` also tells the generation of the user's sessions.
-/// An answer that cannot be given now is an exception, which reaches the caller as
-/// [org.posthouse.link.RemoteException]; [DirectoryClient] is the other side.
-public final class DirectoryService implements LinkService {
-    /// Kind of the call that finds the virtual server of an address.
-    public static final String LOCATE = "locate";
-    /// Kind of the call that checks a password.
-    public static final String VERIFY = "verify";
-
-    /// Kind of the call that gives the salt of a user for SCRAM.
-    public static final String SALT = "salt";
-    /// Kind of the call that says whether a `list` takes a message of a `sender` and an `account`: `true` or `false`.
-    public static final String MAY_POST = "may-post";
-
-    /// Kind of the call that asks whether a session goes on.
-    public static final String SIGNED_IN = "signed-in";
-
-    static final String CLIENT = "client";
-    static final String DELEGATE = "delegate";
+/// Answers what front ends ask of the directory; [DirectoryClient] is the other side. An answer that cannot be given
+/// now reaches the caller as a [org.posthouse.link.RemoteException].
+public final class DirectoryService implements Feature {
     static final String GRANTED = "granted";
+
+    private static final String CLIENT = "client";
+    private static final String DELEGATE = "delegate";
+    private static final Codec<Boolean> YES_NO = Codec.text(String::valueOf, Boolean::valueOf);
+
+    /// Finds the virtual server of an address.
+    static final LinkCall<Lookup, String> LOCATE =
+            declare("locate", RequestCodec.fields(Lookup::fields, Lookup::of), Codec.TEXT);
+
+    /// Checks a password, a proof or a token.
+    static final LinkCall<Credentials, String> VERIFY =
+            declare("verify", new RequestCodec<>(DirectoryService::encode, DirectoryService::credentials), Codec.TEXT);
+
+    /// Returns a user's salt for SCRAM.
+    static final LinkCall<String, ScramSalt> SALT = declare(
+            "salt",
+            RequestCodec.field("user"),
+            Codec.text(salt -> salt.salt() + " " + salt.iterations(), DirectoryService::salt));
+
+    /// Asks whether a list takes a message.
+    static final LinkCall<Posting, Boolean> MAY_POST = declare(
+            "may-post",
+            RequestCodec.fields(
+                    post -> Map.of("list", post.list(), "sender", post.sender(), "account", post.account()),
+                    head -> new Posting(head.field("list"), head.field("sender"), head.field("account"))),
+            YES_NO);
+
+    /// Asks whether a session goes on.
+    static final LinkCall<Login, Boolean> SIGNED_IN = declare(
+            "signed-in",
+            RequestCodec.fields(
+                    login -> Map.of("user", login.user(), "generation", Long.toString(login.generation())),
+                    head -> new Login(head.field("user"), Long.parseLong(head.field("generation")))),
+            YES_NO);
 
     private final Directory directory;
     private final LoginGuard guard;
+
+    /// @param delegate if present, the answer tells instead whether this user may send from the address; a node of an
+    ///     earlier release ignores it, and so grants nothing
+    record Lookup(String address, Optional<String> delegate) {
+        private Map<String, String> fields() {
+            return delegate.map(user -> Map.of("address", address, DELEGATE, user))
+                    .orElse(Map.of("address", address));
+        }
+
+        private static Lookup of(Opening head) {
+            return new Lookup(
+                    head.field("address"), Optional.ofNullable(head.fields().get(DELEGATE)));
+        }
+    }
+
+    record Posting(String list, String sender, String account) {}
+
+    record Login(String user, long generation) {}
 
     /// Serves from this node's directory.
     public DirectoryService(Directory directory, LoginGuard guard) {
@@ -47,29 +86,24 @@ public final class DirectoryService implements LinkService {
         this.directory = directory;
     }
 
+    private static <Q, A> LinkCall<Q, A> declare(String name, RequestCodec<Q> request, Codec<A> result) {
+        return LinkCall.of(name, request, result).from(LinkServices::nodesAndFrontEnds);
+    }
+
     @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        String answer =
-                switch (head.kind()) {
-                    case LOCATE ->
-                        head.fields().containsKey(DELEGATE)
-                                ? delegated(directory.delegated(head.field(DELEGATE), head.field("address")))
-                                : located(directory.resolve(head.field("address")));
-                    case VERIFY ->
-                        verified(
-                                guard.logIn(credentials(head, request)),
-                                head.fields().containsKey(CLIENT));
-                    case SIGNED_IN ->
-                        Boolean.toString(
-                                directory.signedIn(head.field("user"), Long.parseLong(head.field("generation"))));
-                    case MAY_POST ->
-                        Boolean.toString(directory
-                                .redirects()
-                                .mayPost(head.field("list"), head.field("sender"), head.field("account")));
-                    case SALT -> salt(directory.salt(head.field("user")));
-                    default -> throw new IOException("unsupported directory call '" + head.kind() + "'");
-                };
-        return answer.getBytes(StandardCharsets.UTF_8);
+    public List<Offer> calls() {
+        return List.of(
+                LOCATE.answeredBy((_, asked) -> asked.delegate().isPresent()
+                        ? delegated(directory.delegated(asked.delegate().get(), asked.address()))
+                        : located(directory.resolve(asked.address()))),
+                // A front end that names no client is of an earlier release, and cannot read the generation.
+                VERIFY.answeredBy((caller, credentials) ->
+                        verified(guard.logIn(credentials), caller.fields().containsKey(CLIENT))),
+                SALT.answeredBy((_, user) -> directory.salt(user)),
+                MAY_POST.answeredBy(
+                        (_, post) -> directory.redirects().mayPost(post.list(), post.sender(), post.account())),
+                SIGNED_IN.answeredBy((_, login) -> directory.signedIn(login.user(), login.generation())),
+                LoginSuccess.NOTICE.takenBy((_, success) -> guard.learn(success)));
     }
 
     private static String located(Resolution resolution) {
@@ -94,6 +128,17 @@ public final class DirectoryService implements LinkService {
         return local.virtualServer() + " " + String.join(",", local.names());
     }
 
+    private static RequestCodec.Encoded encode(Credentials credentials) {
+        Secret secret = credentials.secret();
+        String client = credentials
+                .client()
+                .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                .orElse("");
+        return new RequestCodec.Encoded(
+                Map.of("user", credentials.user(), "kind", secret.kind(), CLIENT, client),
+                secret.text().getBytes(StandardCharsets.UTF_8));
+    }
+
     private static Credentials credentials(Opening head, byte[] request) {
         return new Credentials(
                 head.field("user"),
@@ -103,8 +148,13 @@ public final class DirectoryService implements LinkService {
                         .map(InetAddress::ofLiteral));
     }
 
-    private static String salt(ScramSalt salt) {
-        return salt.salt() + " " + salt.iterations();
+    private static ScramSalt salt(String answer) throws IOException {
+        String[] words = answer.split(" ");
+        try {
+            return new ScramSalt(words[0], Integer.parseInt(words[1]));
+        } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
+            throw new IOException("the node sent an unexpected response to 'salt'", e);
+        }
     }
 
     private static String verified(Directory.LogIn logIn, boolean withGeneration) {

@@ -37,7 +37,7 @@ public final class LdapPasswords implements ExternalPasswords {
     /// How Active Directory says that an account is locked out, which any stranger can bring about.
     private static final String LOCKED_OUT = "775";
 
-    private final ProviderCluster cluster;
+    private final ProviderContext cluster;
     private final PasswordVerifier hashes;
     private final InstantSource clock;
     private final Duration timeout;
@@ -58,7 +58,7 @@ public final class LdapPasswords implements ExternalPasswords {
     private record Answer(Verdict verdict, long changed) {}
 
     /// @param timeout for a connection, and for each answer
-    public LdapPasswords(ProviderCluster cluster, PasswordVerifier hashes, InstantSource clock, Duration timeout) {
+    LdapPasswords(ProviderContext cluster, PasswordVerifier hashes, InstantSource clock, Duration timeout) {
         this.cluster = cluster;
         this.hashes = hashes;
         this.clock = clock;

@@ -46,7 +46,7 @@ final class LdapServers {
     }
 
     /// @param timeout for a connection, and for each answer
-    LdapServers(LdapSource.Connection settings, ProviderCluster cluster, Duration timeout) throws IOException {
+    LdapServers(LdapSource.Connection settings, ProviderContext cluster, Duration timeout) throws IOException {
         this.settings = settings;
         this.timeout = timeout;
         wrong = cluster.wrongPasswords();

@@ -22,7 +22,7 @@ public final class LdapSync {
 
     private static final int REPORT_CHARS_MAX = 1 << 20;
 
-    private final ProviderCluster cluster;
+    private final ProviderContext cluster;
     private final InstantSource clock;
     private final Duration timeout;
 
@@ -46,7 +46,7 @@ public final class LdapSync {
     public record Report(int found, int changed, List<String> changes, List<String> notes, String held) {}
 
     /// @param timeout for a connection
-    public LdapSync(ProviderCluster cluster, InstantSource clock, Duration timeout) {
+    LdapSync(ProviderContext cluster, InstantSource clock, Duration timeout) {
         this.cluster = cluster;
         this.clock = clock;
         this.timeout = timeout;

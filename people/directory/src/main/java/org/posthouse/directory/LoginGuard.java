@@ -16,9 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory.LogIn;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Opening;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
@@ -28,9 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /// Counts wrong passwords on the node that checks them, by account: whatever name leads to it, and whatever a front end
 /// says or counts. Past the limit every password is answered as wrong, but from where the user has logged in lately.
-///
-/// As a service it hears from other nodes where that is ([LoginSuccess]).
-public final class LoginGuard implements LinkService {
+public final class LoginGuard {
     private static final InetAddress NOWHERE = InetAddress.ofLiteral("0.0.0.0");
     private static final int ENTRIES_MAX = 100_000;
     private static final long TURN_WITHIN_SECONDS = 10;
@@ -187,13 +182,8 @@ public final class LoginGuard implements LinkService {
         }
     }
 
-    @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        try {
-            LoginSuccess success = LoginSuccess.parse(head.field("line"));
-            boolean _ = throttle.succeeded(success.address(), success.user());
-        } catch (IllegalArgumentException e) {
-            LOG.warn("Malformed login report from {}: {}", from.peer(), e.getMessage());
-        }
+    /// Takes another node's word that a user has logged in from an address.
+    void learn(LoginSuccess success) {
+        boolean _ = throttle.succeeded(success.address(), success.user());
     }
 }

@@ -21,7 +21,7 @@ public final class OidcTokens implements TokenVerifier {
     /// Between two fetches for tokens with unknown keys, which anybody can send.
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
-    private final ProviderCluster cluster;
+    private final ProviderContext cluster;
     private final TokenVerifier otherwise;
     private final InstantSource clock;
     private final Duration timeout;
@@ -29,7 +29,7 @@ public final class OidcTokens implements TokenVerifier {
 
     /// @param otherwise while the cluster has no provider
     /// @param timeout for each answer of the provider
-    public OidcTokens(ProviderCluster cluster, TokenVerifier otherwise, InstantSource clock, Duration timeout) {
+    OidcTokens(ProviderContext cluster, TokenVerifier otherwise, InstantSource clock, Duration timeout) {
         this.cluster = cluster;
         this.otherwise = otherwise;
         this.clock = clock;

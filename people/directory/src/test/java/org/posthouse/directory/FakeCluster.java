@@ -1,6 +1,7 @@
 package org.posthouse.directory;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,19 +9,28 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.change.Change;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.change.ProviderCommand;
+import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.directory.Providers;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
+import org.posthouse.link.Link;
+import org.posthouse.mailstore.MailStore;
 import org.posthouse.testkit.Wait;
+import org.posthouse.wire.TrustedClock;
 
 /// An image with the real decisions, and a clock.
-final class FakeCluster implements ProviderCluster, InstantSource {
+final class FakeCluster implements LocalNode, InstantSource {
     Instant now = Instant.parse("2026-06-01T12:00:00Z");
     private ClusterImage image = ClusterImage.EMPTY;
 
@@ -38,12 +48,10 @@ final class FakeCluster implements ProviderCluster, InstantSource {
     }
 
     void run(Command command) throws IOException {
-        Decision decision = Coordinator.decide(image, command, millis());
-        if (!decision.reply().accepted()) {
-            throw new IOException(decision.reply().message());
+        Reply reply = submit(command, Duration.ZERO);
+        if (!reply.accepted()) {
+            throw new IOException(reply.message());
         }
-        image = image.apply(new Change(image.version(), millis(), decision.events()))
-                .image();
     }
 
     void featureLevel(int level) {
@@ -60,14 +68,28 @@ final class FakeCluster implements ProviderCluster, InstantSource {
                         hashes,
                         () -> "id",
                         Optional::of,
-                        new LdapPasswords(this, hashes, this, Wait.PATIENCE),
+                        new LdapPasswords(context(), hashes, this, Wait.PATIENCE),
                         Redirects.NONE)
                 .withAppPasswords(() -> image.registry());
     }
 
+    /// Secrets are stored in the clear here.
+    ProviderContext context() {
+        return new ProviderContext(this, secret -> secret, wrong);
+    }
+
+    Providers providers() {
+        return image.directory().providers();
+    }
+
     @Override
-    public WrongPasswords wrongPasswords() {
-        return wrong;
+    public String name() {
+        return "n1";
+    }
+
+    @Override
+    public Path folder() {
+        throw new UnsupportedOperationException();
     }
 
     @Override
@@ -76,13 +98,63 @@ final class FakeCluster implements ProviderCluster, InstantSource {
     }
 
     @Override
-    public void submit(ProviderCommand command, Duration deadline) throws IOException {
-        run(command);
+    public ClusterImage newestImage(Duration within) {
+        return image;
     }
 
     @Override
-    public String open(String sealed) {
-        return sealed;
+    public void onImage(Consumer<ClusterImage> listener) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Reply submit(Command command, Duration within) {
+        Decision decision = Coordinator.decide(image, command, millis());
+        if (decision.reply().accepted()) {
+            image = image.apply(new Change(image.version(), millis(), decision.events()))
+                    .image();
+        }
+        return decision.reply();
+    }
+
+    @Override
+    public boolean coordinates() {
+        return true;
+    }
+
+    @Override
+    public boolean stopped() {
+        return false;
+    }
+
+    @Override
+    public Optional<MailStore> store(String virtualServer) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Calls calls() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Link> peers() {
+        return List.of();
+    }
+
+    @Override
+    public TrustedClock clock() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Background background() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

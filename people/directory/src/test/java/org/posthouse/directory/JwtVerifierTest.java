@@ -238,7 +238,7 @@ class JwtVerifierTest {
             pages.put("/.well-known/openid-configuration", configuration.formatted(issuer));
             FakeCluster cluster = new FakeCluster();
             cluster.run(new ProviderCommand.SetOidc(Optional.of(provider)));
-            var node = new OidcTokens(cluster, TokenVerifier.NONE, cluster, Wait.PATIENCE);
+            var node = new OidcTokens(cluster.context(), TokenVerifier.NONE, cluster, Wait.PATIENCE);
 
             pages.put("/keys", pem(ec));
             assertThat(node.user(token)).isEmpty();
@@ -250,7 +250,7 @@ class JwtVerifierTest {
             pages.put("/keys", "<html>");
             node.refresh();
             assertThat(cluster.providers().problem(Providers.Kind.OIDC_AWAY)).isPresent();
-            assertThat(new OidcTokens(cluster, TokenVerifier.NONE, cluster, Wait.PATIENCE).user(token))
+            assertThat(new OidcTokens(cluster.context(), TokenVerifier.NONE, cluster, Wait.PATIENCE).user(token))
                     .isPresent();
 
             pages.put("/keys", pem(ec));
@@ -281,7 +281,7 @@ class JwtVerifierTest {
             throws Exception {
         String token = byRsa(valid().replace("id.example.org", issuer).replace("}", ",\"tid\":\"t\"," + more + "}"));
         FakeCluster cluster = new FakeCluster();
-        var node = new OidcTokens(cluster, TokenVerifier.NONE, cluster, Wait.PATIENCE);
+        var node = new OidcTokens(cluster.context(), TokenVerifier.NONE, cluster, Wait.PATIENCE);
         var keys = JwtVerifier.keys(jwks(), "test");
         for (boolean lenient : List.of(false, true)) {
             var provider =

@@ -114,7 +114,7 @@ abstract class LdapFixture {
     }
 
     LdapSync.Report sync(LdapSync.Flag... flags) throws IOException {
-        return new LdapSync(cluster, cluster, Wait.PATIENCE).run(Set.of(flags));
+        return new LdapSync(cluster.context(), cluster, Wait.PATIENCE).run(Set.of(flags));
     }
 
     static String dn(String name) {

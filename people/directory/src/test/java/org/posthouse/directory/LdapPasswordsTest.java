@@ -27,7 +27,7 @@ class LdapPasswordsTest extends LdapFixture {
         person("ann", "objectGUID:: KikoXAABAgMEBQYHCAkKCw==", "pwdLastSet: 134000000000000000");
         person("bob");
         sync();
-        node = new LdapPasswords(cluster, HASHES, cluster, Wait.PATIENCE);
+        node = new LdapPasswords(cluster.context(), HASHES, cluster, Wait.PATIENCE);
     }
 
     private Optional<User> logIn(String password) throws IOException {
@@ -57,7 +57,7 @@ class LdapPasswordsTest extends LdapFixture {
         searches = _ -> ResultCode.UNAVAILABLE;
         assertThatThrownBy(this::sync).isInstanceOf(IOException.class);
         node = new LdapPasswords(
-                cluster, new PasswordVerifier(System::nanoTime, new SecureRandom()), cluster, Wait.PATIENCE);
+                cluster.context(), new PasswordVerifier(System::nanoTime, new SecureRandom()), cluster, Wait.PATIENCE);
         cluster.now = cluster.now.plus(Duration.ofDays(6));
         assertThat(logIn("secret")).isPresent();
         assertThat(logIn("wrong")).isEmpty();
@@ -103,6 +103,7 @@ class LdapPasswordsTest extends LdapFixture {
         assertThat(logIn("next")).isEmpty();
         assertThat(logIn("next")).isEmpty();
         cluster.wrong = cluster.otherNode;
+        node = new LdapPasswords(cluster.context(), HASHES, cluster, Wait.PATIENCE);
         cluster.now = cluster.now.plus(Duration.ofMinutes(59));
         assertThat(logIn("next")).isEmpty();
         assertThat(binds).containsOnlyOnce("next");

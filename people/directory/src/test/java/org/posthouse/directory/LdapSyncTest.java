@@ -235,7 +235,7 @@ class LdapSyncTest extends LdapFixture {
             String where = "://127.0.0.1:" + silent.getLocalPort();
             set(source(
                     new LdapSource.Connection(List.of("ldaps" + where, "ldap" + where), true, List.of(), "", ""), 7));
-            assertThatThrownBy(() -> new LdapSync(cluster, cluster, Duration.ofMillis(50)).run(Set.of()))
+            assertThatThrownBy(() -> new LdapSync(cluster.context(), cluster, Duration.ofMillis(50)).run(Set.of()))
                     .hasMessageContainingAll("ldaps" + where, "ldap" + where);
         }
     }

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.Directory.LogIn;
-import org.posthouse.link.Opening;
 import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.login.Sasl.Credentials;
@@ -64,12 +63,7 @@ class LoginGuardTest {
                 .as("at another node")
                 .isTrue();
         LoginGuard guard = guard(() -> IMAGE);
-        guard.notice(
-                null,
-                new Opening(
-                        LoginSuccess.WORD,
-                        new TreeMap<>(Map.of("line", told.getFirst().line()))),
-                new byte[0]);
+        guard.learn(LoginSuccess.parse(told.getFirst().line()));
         read.set(0);
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -3,8 +3,9 @@ package org.posthouse.login;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.RequestCodec;
 
 /// A failed log-in at one front end, as the others are told of it so that all count alike.
 ///
@@ -15,6 +16,9 @@ public record LoginFailure(String frontEnd, InetAddress address, String user) {
     /// tells the others.
     public static final String WORD = "login-failed";
 
+    public static final LinkNotice<LoginFailure> NOTICE = new LinkNotice<>(
+            WORD, RequestCodec.field("line", LoginFailure::line, LoginFailure::parse), LinkServices::nodesAndFrontEnds);
+
     private static final int USER_BYTES_MAX = 320;
     private static final String ADDRESS = "[0-9a-fA-F:.]{2,45}";
     private static final String LINE = WORD + " [a-z0-9-]{1,63} " + ADDRESS + "( [A-Za-z0-9_-]*)?";
@@ -22,13 +26,6 @@ public record LoginFailure(String frontEnd, InetAddress address, String user) {
     /// Cuts a user's name that is longer than any.
     public LoginFailure {
         user = user.substring(0, Math.min(user.length(), USER_BYTES_MAX));
-    }
-
-    /// Its fields, for the notice.
-    public SortedMap<String, String> fields() {
-        SortedMap<String, String> fields = new TreeMap<>();
-        fields.put("line", line());
-        return fields;
     }
 
     /// As one line, without its end.

@@ -1,5 +1,6 @@
 package org.posthouse.link.call;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.posthouse.link.Link;
@@ -9,4 +10,9 @@ import org.posthouse.link.Link;
 /// @param peer the caller's name, such as `node:n1` or `operator:admin`
 /// @param link empty if this node calls itself
 /// @param fields all head fields
-public record CallContext(String peer, Optional<Link> link, Map<String, String> fields) {}
+public record CallContext(String peer, Optional<Link> link, Map<String, String> fields) {
+    /// Returns the caller's link, for a handler that checks its certificate or address.
+    public Link remote() throws IOException {
+        return link.orElseThrow(() -> new IOException("this call must come over a link"));
+    }
+}

@@ -45,6 +45,11 @@ public interface Codec<T> {
         };
     }
 
+    /// Returns the codec of a value that travels as text.
+    static <T> Codec<T> text(Conversion<T, String> writer, Conversion<String, T> reader) {
+        return of(value -> TEXT.encode(writer.apply(value)), bytes -> reader.apply(TEXT.decode(bytes)));
+    }
+
     static <T> Codec<T> json(Class<T> type) {
         return of(JsonMappers.DATA::writeValueAsBytes, bytes -> JsonMappers.DATA.readValue(bytes, type));
     }

@@ -9,6 +9,9 @@ public record RequestCodec<Q>(Codec.Conversion<Q, Encoded> encoder, Decoder<Q> d
     /// The codec of an empty request, whose value is null.
     public static final RequestCodec<Void> NONE = body(Codec.NONE);
 
+    /// The codec of a request that is all head fields, for a released message whose fields have no fixed list.
+    public static final RequestCodec<Map<String, String>> FIELDS = fields(fields -> fields, Opening::fields);
+
     /// A request as it travels.
     public record Encoded(Map<String, String> fields, byte[] body) {}
 
@@ -34,6 +37,12 @@ public record RequestCodec<Q>(Codec.Conversion<Q, Encoded> encoder, Decoder<Q> d
     /// Returns the codec of a request that is one head field.
     public static RequestCodec<String> field(String name) {
         return fields(value -> Map.of(name, value), head -> head.field(name));
+    }
+
+    /// Returns the codec of a value that travels as text in one head field.
+    public static <Q> RequestCodec<Q> field(
+            String name, Codec.Conversion<Q, String> writer, Codec.Conversion<String, Q> reader) {
+        return fields(value -> Map.of(name, writer.apply(value)), head -> reader.apply(head.field(name)));
     }
 
     public Encoded encode(Q request) throws IOException {

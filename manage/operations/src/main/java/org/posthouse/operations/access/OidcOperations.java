@@ -19,6 +19,7 @@ import org.posthouse.cluster.change.ProviderCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.OidcProvider;
 import org.posthouse.directory.JwtVerifier;
+import org.posthouse.directory.NodeProviders;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.http.OpenIdClient;
 import org.posthouse.operations.Arg;
@@ -32,7 +33,6 @@ import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.client.ProviderClient;
-import org.posthouse.services.NodeProviders;
 
 @Topic(name = "oidc", help = "Configure logins with OpenID Connect (OAUTHBEARER, XOAUTH2, webmail).")
 public final class OidcOperations {

@@ -468,15 +468,8 @@ public final class ClusterControl implements AutoCloseable {
 
     private <T> T firstAnswer(Call<T> call) throws IOException {
         IOException last = null;
-        Link first = anyNode();
-        List<Link> nodes = new ArrayList<>(List.of(first));
-        links.standing().stream()
-                .filter(link -> !link.peer().equals(first.peer()))
-                .forEach(nodes::add);
-        Set<String> slow = late;
-        nodes.sort(Comparator.comparing(node -> slow.contains(node.peer())));
         List<String> timedOut = new ArrayList<>();
-        for (Link node : nodes) {
+        for (Link node : inOrderOfAsking()) {
             try {
                 return call.make(node);
             } catch (SocketTimeoutException e) {
@@ -486,10 +479,25 @@ public final class ClusterControl implements AutoCloseable {
                 last = e;
             }
         }
-        if (last instanceof SocketTimeoutException) {
-            throw busy(timedOut, last);
-        }
-        throw new NoAnswerException("no node answers; last error: " + last.getMessage(), last);
+        throw unanswered(last, timedOut);
+    }
+
+    /// Waits for a link, and returns all that stand. Nodes that were late at the last status come last.
+    List<Link> inOrderOfAsking() throws IOException {
+        Link first = anyNode();
+        List<Link> nodes = new ArrayList<>(List.of(first));
+        links.standing().stream()
+                .filter(link -> !link.peer().equals(first.peer()))
+                .forEach(nodes::add);
+        Set<String> slow = late;
+        nodes.sort(Comparator.comparing(node -> slow.contains(node.peer())));
+        return nodes;
+    }
+
+    static NoAnswerException unanswered(IOException last, List<String> timedOut) {
+        return last instanceof SocketTimeoutException
+                ? busy(timedOut, last)
+                : new NoAnswerException("no node answers; last error: " + last.getMessage(), last);
     }
 
     /// The link to a node, the first that stands.
@@ -546,6 +554,6 @@ public final class ClusterControl implements AutoCloseable {
 
     /// Has a node encrypt a secret for the image.
     public String seal(Keyring.Purpose purpose, String secret) throws IOException {
-        return call(node -> Secrets.CALL.ask(node, Secrets.Request.seal(purpose, secret)));
+        return calls().call(Secrets.CALL, Secrets.Request.seal(purpose, secret));
     }
 }

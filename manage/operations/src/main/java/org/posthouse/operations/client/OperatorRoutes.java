@@ -24,8 +24,12 @@ record OperatorRoutes(ClusterControl control) implements CallRoutes {
 
     @Override
     public List<Link> nodes() throws IOException {
-        Link _ = control.anyNode();
-        return control.standing().stream().map(control::audited).toList();
+        return control.inOrderOfAsking();
+    }
+
+    @Override
+    public IOException unanswered(IOException last, List<String> timedOut) {
+        return ClusterControl.unanswered(last, timedOut);
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class ClockOperations {
 
     private static ClockReport accept(Invocation call, String node) throws IOException {
         try {
-            return ClockKeeper.accept(call.control().own(node));
+            return ClockKeeper.ACCEPT.ask(call.control().own(node), null);
         } catch (UnknownKindException _) {
             throw Failures.refused(node + " has an earlier release, which believes any clock; upgrade it first");
         } catch (IOException e) {
@@ -66,12 +66,14 @@ public final class ClockOperations {
     /// The time from which a term counts. It is not before a node's, since this machine's clock may be behind.
     public static Instant latest(Invocation call) throws IOException {
         long own = TrustedClock.system().latest().toEpochMilli();
-        return Instant.ofEpochMilli(call.control().call(node -> {
-            try {
-                return Math.max(own, ClockKeeper.ask(node).trusted());
-            } catch (UnknownKindException _) {
-                return own; // a node of an earlier release
+        try {
+            return Instant.ofEpochMilli(Math.max(
+                    own, call.control().calls().call(ClockKeeper.TIME, null).trusted()));
+        } catch (IOException e) {
+            if (e.getCause() instanceof UnknownKindException) {
+                return Instant.ofEpochMilli(own); // The nodes run an earlier release.
             }
-        }));
+            throw e;
+        }
     }
 }

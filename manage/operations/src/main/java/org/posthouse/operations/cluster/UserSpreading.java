@@ -26,11 +26,10 @@ import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MovingUsers;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMoves;
+import org.posthouse.directory.UsageService;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.people.UsageService;
-import org.posthouse.services.store.TransferService;
 import org.posthouse.services.text.TextTable;
 
 /// Measures the users for [UserBalance], shows its plan and carries it out.
@@ -99,11 +98,10 @@ final class UserSpreading {
         Map<String, UsageService.Figures> usage = new HashMap<>();
         for (VirtualServer server : image.virtualServers().values()) {
             if (server.wanted()) {
-                usage.putAll(UsageService.ask(
-                        call.control().own(TransferService.node(image, server.name())),
-                        image.version(),
-                        server.name(),
-                        List.of()));
+                usage.putAll(call.control()
+                        .calls()
+                        .startingFrom(image)
+                        .call(UsageService.CALL, new UsageService.Query(server.name(), List.of())));
             }
         }
         Map<String, String> moving = MailMoves.open(image)

@@ -1,22 +1,25 @@
 package org.posthouse.operations.people;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.link.Link;
+import org.posthouse.directory.UsageService;
+import org.posthouse.directory.UsageService.Figures;
 import org.posthouse.operations.Invocation;
-import org.posthouse.services.people.UsageService;
-import org.posthouse.services.people.UsageService.Figures;
-import org.posthouse.services.store.TransferService;
 
 /// Asks the owners for users' space and last logins, with one request for each virtual server.
 final class UsageClient {
     /// For more users than this, an owner reports all of its own.
     private static final int NAMED_MAX = 100;
+
+    /// A list is more useful soon and without figures than after a failover.
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private UsageClient() {}
 
@@ -32,8 +35,8 @@ final class UsageClient {
                 : users.stream().map(User::address).toList();
         for (String server : users.stream().map(User::virtualServer).distinct().toList()) {
             try {
-                Link owner = call.control().own(TransferService.node(image, server));
-                all.putAll(UsageService.ask(owner, image.version(), server, only));
+                Calls calls = call.control().calls().startingFrom(image).waiting(PATIENCE);
+                all.putAll(calls.call(UsageService.CALL, new UsageService.Query(server, only)));
             } catch (IOException e) {
                 call.tell("Space used and last logins on " + server + " are missing: " + e.getMessage());
             }

@@ -23,6 +23,7 @@ import org.posthouse.directory.AppPassword;
 import org.posthouse.directory.Delegates;
 import org.posthouse.directory.Directory;
 import org.posthouse.directory.PasswordCheck;
+import org.posthouse.directory.PasswordService;
 import org.posthouse.http.SecondFactors;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
@@ -35,8 +36,6 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.people.UserOperations.CurrentUser;
-import org.posthouse.services.people.PasswordService;
-import org.posthouse.services.store.TransferService;
 import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
@@ -187,9 +186,7 @@ public final class UserDetailOperations {
             if (secret.length() > PASSWORD_CHARS_MAX) {
                 throw Failures.invalid("a password has at most " + PASSWORD_CHARS_MAX + " characters");
             }
-            // Always the owner, which counts the failed logins of IMAP too.
-            return PasswordService.ask(
-                    control.own(TransferService.node(image, user.virtualServer())), user.address(), secret);
+            return control.calls().call(PasswordService.CALL, new PasswordService.Trial(user.address(), secret));
         }
 
         @Override

@@ -1,91 +1,51 @@
-package org.posthouse.services.people;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
+package org.posthouse.delivery;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.directory.DirectoryImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.cluster.directory.MovingUsers;
-import org.posthouse.delivery.QuotaWarnings;
-import org.posthouse.delivery.SentDuplicates;
 import org.posthouse.directory.Delegates;
-import org.posthouse.directory.LoginGuard;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.jobs.BackgroundJob;
 import org.posthouse.jobs.JobRunner;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.LinkServices;
-import org.posthouse.link.Opening;
+import org.posthouse.jobs.Tick;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.services.AgentCluster;
-import org.posthouse.services.Repeating;
-import org.posthouse.wire.TrustedClock;
 
-/// What a node does for users in the background: last logins, quota warnings and the upkeep of team mailboxes.
-public final class NodeUsers implements LinkService {
-    private static final String LOGINS = "last-logins";
+/// What the owner of a virtual server does for its users in the background: quota warnings and the upkeep of team
+/// mailboxes.
+public final class UserUpkeep implements Feature {
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
-    private static final Duration PRUNE_EVERY = Duration.ofDays(1);
 
-    private final AgentCluster cluster;
-    private final LastLogins logins = new LastLogins();
+    private final LocalNode node;
     private final Map<String, ServerJob> jobs = new HashMap<>();
-    private final JobRunner runner = new JobRunner("users", Thread::startVirtualThread);
+    private final JobRunner runner;
 
-    public NodeUsers(AgentCluster cluster) {
-        this.cluster = cluster;
-    }
-
-    /// Begins once the agent has started, and ends with it.
-    public void start(LinkServices services, LoginGuard guard) {
-        guard.onLogin(this::loggedIn);
-        var _ = cluster.agent().thenAccept(agent -> start(agent, services, guard));
-    }
-
-    private void start(NodeAgent agent, LinkServices services, LoginGuard guard) {
-        services.register(LOGINS, LinkServices::nodes, this);
-        services.register(UsageService.KIND, LinkServices::nodesAndOperators, new UsageService(agent, logins));
-        services.register(PasswordService.KIND, LinkServices::nodesAndFullOperators, new PasswordService(agent, guard));
-        Repeating.start("users", TICK, () -> {
-            if (!agent.closed() && agent.image().featureLevel() >= ClusterImage.RULES_LEVEL) {
-                logins.announcements().forEach(this::announce);
-                agent.image()
-                        .virtualServers()
-                        .keySet()
-                        .forEach(server -> runner.offer(server, jobs.computeIfAbsent(server, ServerJob::new)));
-            }
-        });
-    }
-
-    /// Someone signed in on the web.
-    public void signedIn(String name) {
-        Optional.ofNullable(cluster.image().directory().users().get(name)).ifPresent(this::loggedIn);
-    }
-
-    private void loggedIn(User user) {
-        logins.record(user, TrustedClock.system().instant().getEpochSecond());
-    }
-
-    private void announce(String lines) {
-        cluster.links().forEach(node -> node.notice(new Opening(LOGINS, new TreeMap<>()), lines.getBytes(UTF_8)));
+    public UserUpkeep(LocalNode node) {
+        this.node = node;
+        this.runner = node.background().lightJobRunner("users");
     }
 
     @Override
-    public void notice(Link from, Opening head, byte[] message) {
-        logins.learn(new String(message, UTF_8));
+    public List<Tick> ticks() {
+        return List.of(new Tick("users", TICK, () -> {
+            ClusterImage image = node.image();
+            if (image.featureLevel() >= ClusterImage.RULES_LEVEL) {
+                image.virtualServers()
+                        .keySet()
+                        .forEach(server -> runner.offer(server, jobs.computeIfAbsent(server, ServerJob::new)));
+            }
+        }));
     }
 
     /// Does nothing unless this node owns the virtual server.
@@ -96,8 +56,6 @@ public final class NodeUsers implements LinkService {
         private SentDuplicates duplicates;
         private Map<String, Set<String>> members = Map.of();
         private long configuredVersion;
-        private long saveAt = System.nanoTime() + SAVE_EVERY.toNanos();
-        private long pruneAt = saveAt;
 
         ServerJob(String server) {
             this.server = server;
@@ -105,11 +63,9 @@ public final class NodeUsers implements LinkService {
 
         @Override
         public Duration run() {
-            ClusterImage image = cluster.image();
+            ClusterImage image = node.image();
             try {
-                cluster.agent()
-                        .join()
-                        .ownedStore(server)
+                node.store(server)
                         .filter(_ -> !BackupStatus.restorePending(image))
                         .ifPresentOrElse(store -> work(store, image), this::release);
             } catch (StoreException e) {
@@ -125,17 +81,8 @@ public final class NodeUsers implements LinkService {
             if (!current.equals(epoch)) {
                 release();
                 epoch = current;
-                warnings = new QuotaWarnings(store, TrustedClock.system());
-                duplicates = new SentDuplicates(store, TrustedClock.system().stamps());
-            }
-            long now = System.nanoTime();
-            if (now - saveAt >= 0) {
-                logins.save(store, users(image));
-                saveAt = now + SAVE_EVERY.toNanos();
-            }
-            if (now - pruneAt >= 0) {
-                logins.prune(store, image.directory());
-                pruneAt = now + PRUNE_EVERY.toNanos();
+                warnings = new QuotaWarnings(store, node.clock());
+                duplicates = new SentDuplicates(store, node.clock().stamps());
             }
             if (configuredVersion != image.version()) {
                 warnings.configure(

@@ -1,4 +1,4 @@
-package org.posthouse.services.people;
+package org.posthouse.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

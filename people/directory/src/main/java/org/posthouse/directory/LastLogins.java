@@ -1,4 +1,4 @@
-package org.posthouse.services.people;
+package org.posthouse.directory;
 
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +19,8 @@ import org.posthouse.mailstore.records.Records;
 /// When each user last logged in. A login only updates memory. Nodes tell each other in batches, so the next owner
 /// knows what a failed one had not saved yet.
 final class LastLogins {
-    /// Unix seconds, by [User#storedAs]. One table for all, so that a log entry can hold many users.
-    private static final RecordKind<Long> SAVED =
+    /// Holds Unix seconds by [User#storedAs]. All users share one table, so that a log entry can hold many users.
+    static final RecordKind<Long> SAVED =
             RecordKind.ofServer("last-logins", RecordCodec.NUMBER, RecordLifetime.PERMANENT);
 
     private static final int BATCH_MAX = 100;
@@ -33,7 +33,7 @@ final class LastLogins {
         unannounced.merge(user.storedAs(), seconds, Math::max);
     }
 
-    /// This node's logins since the last call, as messages for [#learn].
+    /// Returns this node's logins since the last call, as messages for [#learn].
     List<String> announcements() {
         return List.copyOf(unannounced.keySet()).stream()
                 .map(user -> unannounced.remove(user) + " " + user)
@@ -49,13 +49,13 @@ final class LastLogins {
                 .forEach(words -> unsaved.merge(words[1], Long.valueOf(words[0]), Math::max));
     }
 
-    /// In Unix seconds; 0 if none is known.
+    /// Returns the last login in Unix seconds, or 0 if none is known.
     long of(MailStore store, User user) {
         long recent = unsaved.getOrDefault(user.storedAs(), 0L);
         return Math.max(recent, SAVED.in(store).get(user.storedAs()).orElse(0L));
     }
 
-    /// @param users those of the store
+    /// @param users the users whose mail is in the store
     void save(MailStore store, Stream<User> users) {
         users.filter(user -> unsaved.containsKey(user.storedAs()))
                 .gather(Gatherers.windowFixed(Records.PAGE))

@@ -1,0 +1,186 @@
+package org.posthouse.directory;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.posthouse.calls.Calls;
+import org.posthouse.cluster.BackupStatus;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.feature.OwnerCalls;
+import org.posthouse.jobs.Tick;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.CallContext;
+import org.posthouse.link.call.CallRefusedException;
+import org.posthouse.link.call.Codec;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.LinkNotice;
+import org.posthouse.link.call.Offer;
+import org.posthouse.link.call.RequestCodec;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.Usage;
+import org.posthouse.mailstore.records.RecordKind;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Records when users log in, and reports that with the space that they use.
+public final class UsageService implements Feature {
+    private static final String SERVER = "server";
+    private static final int REQUEST_BYTES_MAX = 1 << 20;
+    private static final Codec<List<String>> NAMES = Codec.json(new TypeReference<>() {});
+
+    /// Returns the figures of a virtual server's users, by address.
+    public static final LinkCall<Query, Map<String, Figures>> CALL = LinkCall.of(
+                    "user-usage",
+                    new RequestCodec<Query>(
+                            query -> new RequestCodec.Encoded(
+                                    Map.of(SERVER, query.server()), NAMES.encode(query.users())),
+                            (head, body) -> new Query(head.field(SERVER), NAMES.decode(body))),
+                    new ResponseCodec())
+            .from(LinkServices::nodesAndOperators)
+            .toServer(Query::server)
+            .mayRepeat()
+            .streamed(REQUEST_BYTES_MAX)
+            .within(Duration.ofSeconds(10));
+
+    private static final LinkNotice<String> LOGINS =
+            new LinkNotice<>("last-logins", RequestCodec.body(Codec.TEXT), LinkServices::nodes);
+
+    private static final Logger LOG = LoggerFactory.getLogger(UsageService.class);
+    private static final Duration ANNOUNCE_EVERY = Duration.ofSeconds(1);
+    private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
+    private static final Duration PRUNE_EVERY = Duration.ofDays(1);
+
+    private final LocalNode node;
+    private final LastLogins logins = new LastLogins();
+    private final Map<String, Long> prunedNanos = new HashMap<>(); // by virtual server
+
+    /// @param server as operators name it
+    /// @param users empty for all
+    public record Query(String server, List<String> users) {}
+
+    /// @param lastLogin in Unix seconds; 0 if none is known
+    public record Figures(long bytes, long messages, long lastLogin) {}
+
+    /// @param error `""` for none
+    private record Response(Map<String, Figures> users, String error) {}
+
+    /// The released form has no reason in a refusal. Each one means that the node cannot answer as the owner now.
+    private static final class ResponseCodec implements Codec<Map<String, Figures>> {
+        private final Codec<Response> json = Codec.json(Response.class);
+
+        @Override
+        public byte[] encode(Map<String, Figures> users) throws IOException {
+            return json.encode(new Response(users, ""));
+        }
+
+        @Override
+        public Optional<byte[]> encodeRefusal(CallRefusedException refusal) throws IOException {
+            return Optional.of(json.encode(new Response(Map.of(), refusal.getMessage())));
+        }
+
+        @Override
+        public Map<String, Figures> decode(byte[] bytes) throws IOException {
+            Response response = json.decode(bytes);
+            if (!response.error.isEmpty()) {
+                throw new CallRefusedException(CallRefusedException.Reason.NOT_OWNER, response.error);
+            }
+            return response.users;
+        }
+    }
+
+    public UsageService(LocalNode node, LoginGuard guard) {
+        this.node = node;
+        guard.onLogin(this::loggedIn);
+    }
+
+    @Override
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(LastLogins.SAVED);
+    }
+
+    @Override
+    public List<Offer> calls() {
+        LinkCall.Handler<Query, Map<String, Figures>> atOwner =
+                OwnerCalls.answer(node, CALL, this::read).handler();
+        return List.of(
+                CALL.answeredBy((caller, query) -> atOwner.answer(withOperatorNames(caller), query)),
+                LOGINS.takenBy((_, lines) -> logins.learn(lines)));
+    }
+
+    /// A node of an earlier release that serves the API sends the operators' name without saying so.
+    private static CallContext withOperatorNames(CallContext caller) {
+        Map<String, String> fields = new HashMap<>(caller.fields());
+        fields.put(Calls.OPERATOR_NAMES, "true");
+        return new CallContext(caller.peer(), caller.link(), fields);
+    }
+
+    @Override
+    public List<Tick> ticks() {
+        return List.of(
+                new Tick("announce-logins", ANNOUNCE_EVERY, this::announce),
+                new Tick("save-logins", SAVE_EVERY, this::save));
+    }
+
+    /// Records that someone has signed in on the web.
+    public void signedIn(String name) {
+        Optional.ofNullable(node.image().directory().users().get(name)).ifPresent(this::loggedIn);
+    }
+
+    private void loggedIn(User user) {
+        logins.record(user, node.clock().instant().getEpochSecond());
+    }
+
+    private void announce() {
+        if (node.image().featureLevel() >= ClusterImage.RULES_LEVEL) {
+            logins.announcements().forEach(lines -> node.peers().forEach(peer -> LOGINS.send(peer, lines)));
+        }
+    }
+
+    private void save() {
+        ClusterImage image = node.image();
+        if (image.featureLevel() < ClusterImage.RULES_LEVEL || BackupStatus.restorePending(image)) {
+            return;
+        }
+        for (String server : image.virtualServers().keySet()) {
+            try {
+                node.store(server).ifPresent(store -> save(server, store, image.directory()));
+            } catch (StoreException e) {
+                LOG.info("Failed to save the last logins on {}, will retry: {}", server, e.getMessage());
+            }
+        }
+    }
+
+    private void save(String server, MailStore store, DirectoryImage directory) {
+        logins.save(store, directory.users().values().stream().filter(user -> user.virtualServer()
+                .equals(server)));
+        long now = node.background().nanos();
+        Long pruned = prunedNanos.get(server);
+        if (pruned == null || now - pruned >= PRUNE_EVERY.toNanos()) {
+            logins.prune(store, directory);
+            prunedNanos.put(server, now);
+        }
+    }
+
+    private Map<String, Figures> read(OwnerCalls.Owned owned, Query query) {
+        Map<String, User> all = owned.image().directory().users();
+        Stream<User> users = query.users().isEmpty()
+                ? all.values().stream()
+                : query.users().stream().filter(all::containsKey).map(all::get);
+        Map<String, Figures> figures = new HashMap<>();
+        users.filter(user -> user.virtualServer().equals(owned.server())).forEach(user -> {
+            Usage usage = owned.store().users().usage(user.address());
+            figures.put(user.address(), new Figures(usage.bytes(), usage.messages(), logins.of(owned.store(), user)));
+        });
+        return figures;
+    }
+}
