@@ -36,6 +36,7 @@ import org.posthouse.delivery.NodeAddressBook;
 import org.posthouse.delivery.Quotas;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.UserUpkeep;
+import org.posthouse.delivery.engines.ContentScanners;
 import org.posthouse.delivery.intake.DeliverService;
 import org.posthouse.delivery.intake.DeliverySteps;
 import org.posthouse.delivery.rules.SieveRules;
@@ -74,7 +75,9 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.managesieve.ManageSieveType;
 import org.posthouse.migration.RemoteLogins;
 import org.posthouse.pop3.Pop3Type;
+import org.posthouse.quarantine.Quarantines;
 import org.posthouse.quarantine.learning.JunkMoves;
+import org.posthouse.quarantine.learning.SpamLearning;
 import org.posthouse.resources.GenericService;
 import org.posthouse.resources.IpAddress;
 import org.posthouse.resources.SystemAttendant;
@@ -107,10 +110,6 @@ import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.protocol.WarmUp;
 import org.posthouse.services.protocol.WebSending;
 import org.posthouse.services.protocol.WebType;
-import org.posthouse.services.scanning.ContentScanners;
-import org.posthouse.services.scanning.Quarantines;
-import org.posthouse.services.scanning.ScanFileService;
-import org.posthouse.services.scanning.SpamLearning;
 import org.posthouse.services.store.FolderService;
 import org.posthouse.services.store.NodeBackups;
 import org.posthouse.services.store.NodeImports;
@@ -152,7 +151,7 @@ public final class NodeProcess {
     private final DeliverySteps steps;
     private final TraceService trace;
     private final AgentCluster cluster = new AgentCluster(agent);
-    private final Quarantines quarantines = new Quarantines(cluster);
+
     private final LinkServices services = new LinkServices();
     private final AgentNode node;
     private final Features features;
@@ -163,7 +162,8 @@ public final class NodeProcess {
     private ImapType imap;
     private Pop3Type pop3;
     private SmtpType smtp;
-    private ContentScanners scanners; // the same
+    private Quarantines quarantines;
+    private ContentScanners scanners;
     private NodeMonitoring monitoring; // the same
 
     /// What differs under a third-party cluster service.
@@ -253,9 +253,11 @@ public final class NodeProcess {
                 new IncomingService(new NodeIncoming(setup.trial(), cluster, transports), TrustedClock.system());
         TlsIdentity shown = TlsIdentity.in(tls);
         SpoolSpace spools = new SpoolSpace(own.resolve("spool"), SpoolSpace.Limits.DEFAULT);
-        scanners = new ContentScanners(node, quarantines::of, spools, own.resolve("spool"));
         LoginGuard guard = mailLogins(directory, access);
         AddressBook book = new NodeAddressBook(directory, guard);
+        quarantines = features.add(new Quarantines(node, book, spools));
+        scanners = features.add(quarantines.scanners());
+        features.add(new SpamLearning(node));
         IncomingChecks checks = incoming.checks(spools);
         ClientAccess clients = protocols(access, shown, directory, guard, imports.logins());
         smtp = features.add(new SmtpType(
@@ -269,7 +271,7 @@ public final class NodeProcess {
         DkimKeys keys = new DkimKeys(own.resolve("dkim"));
         SigningKeys signing = new SigningKeys(node, secrets, keys);
         TransportType transport =
-                new TransportType(book, directory.redirects(), ways(), way, signing, egress, quarantines);
+                new TransportType(book, directory.redirects(), ways(), way, signing, egress, quarantines::takeReply);
         transports.complete(transport);
         features.add(new SieveRules(
                 steps.outgoing(), node::image, () -> book, node.clock().stamps().withZone(ZoneId.systemDefault())));
@@ -293,7 +295,7 @@ public final class NodeProcess {
         startOperatorServices(services, started);
         imports.start(services, () -> Stream.concat(imap.sessions(), pop3.sessions()));
         new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
-        startScanning(services, book);
+        started.testScanningBy(scanners::validate);
         new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
         certificates.register(services, identity);
@@ -315,12 +317,6 @@ public final class NodeProcess {
         WebType web = new WebType(setup, clients, imap, sending, this::quota, this::image, stores, scheduler);
         web.serveOtherServers();
         return web;
-    }
-
-    private void startScanning(LinkServices services, AddressBook book) {
-        Path own = setup.folder();
-        quarantines.start(services, book, scanners, own.resolve("notices"));
-        new SpamLearning(setup.name(), agent.join()).start(services, own.resolve("spool"));
     }
 
     private ClientAccess protocols(
@@ -387,7 +383,6 @@ public final class NodeProcess {
         List<ResourceType<ServiceContext>> types = new ArrayList<>(List.of(
                 web,
                 transport,
-                scanners,
                 new SystemAttendant(),
                 new GenericService(own.resolve("log"), own.resolve("run")),
                 new IpAddress()));
@@ -486,10 +481,7 @@ public final class NodeProcess {
                 LinkServices::nodesAndOperators,
                 new SessionsService(setup.name(), () -> sessions()));
         services.register(SameMachine.KIND, LinkServices::nodesAndFrontEnds, SameMachine.service());
-        services.register(
-                ScanFileService.KIND,
-                LinkServices::nodesAndFullOperators,
-                new ScanFileService(name -> smtp.store(name, false)));
+
         services.register(UidlService.KIND, LinkServices::nodesAndFullOperators, new UidlService(imap::mailboxes));
     }
 

@@ -3,7 +3,7 @@ package org.posthouse.cli;
 import java.util.List;
 import java.util.Stack;
 import java.util.regex.Pattern;
-import org.posthouse.services.text.ByteSize;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.services.text.HostNames;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;

@@ -25,6 +25,11 @@ public interface CallRoutes {
         return last;
     }
 
+    /// Returns the link to a node that a caller has picked. A process that has just started waits for it to connect.
+    default Optional<Link> awaitLink(String node) throws IOException {
+        return link(node);
+    }
+
     /// Returns this process if it is a node, which has no link to itself.
     default Optional<Self> self() {
         return Optional.empty();

@@ -121,6 +121,7 @@ public final class Calls {
 
     /// Makes one attempt at a node that the caller picks.
     public <Q, A> A callNode(String node, LinkCall<Q, A> call, Q request) throws IOException {
+        var _ = routes.awaitLink(node);
         return at(node, call, request, Map.of());
     }
 

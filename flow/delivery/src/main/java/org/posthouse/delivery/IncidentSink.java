@@ -4,6 +4,7 @@ import java.util.List;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.NewBody;
+import org.posthouse.scan.KeptVerdicts;
 
 /// What delivery needs of the quarantine.
 public interface IncidentSink {
@@ -15,4 +16,7 @@ public interface IncidentSink {
             List<Action.Onward> recipients,
             Attributes attributes,
             Action.Likeness likeness);
+
+    /// Returns the verdicts on messages that were scanned before.
+    KeptVerdicts verdicts();
 }

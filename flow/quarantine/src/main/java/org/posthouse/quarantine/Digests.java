@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
-import org.posthouse.jobs.Parallel;
 import org.posthouse.mailstore.records.RecordCodec;
 import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.mailstore.records.RecordLifetime;
@@ -18,7 +17,7 @@ import org.posthouse.mailstore.records.Records;
 
 /// Tells users once a day what is new in quarantine for them, and releases the spam that they ask for.
 public final class Digests {
-    private static final RecordKind<Sent> SENT =
+    static final RecordKind<Sent> SENT =
             RecordKind.ofServer("quarantine/digest", RecordCodec.json(Sent.class), RecordLifetime.PERMANENT);
     private static final int LISTED_MAX = 200;
 
@@ -62,7 +61,7 @@ public final class Digests {
                     readers(message).forEach(user -> readers.computeIfAbsent(user, _ -> new ArrayList<>())
                             .add(message.number()));
                 });
-        Parallel.forEach(
+        quarantine.inParallel(
                 readers.entrySet().stream(),
                 each -> write("digest", "day " + now.toDays(), each.getKey(), each.getValue()));
         sent.put("", new Sent(now.toDays(), upTo.get()));

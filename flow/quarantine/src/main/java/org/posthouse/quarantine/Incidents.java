@@ -15,9 +15,9 @@ import org.posthouse.mailstore.records.Records;
 
 /// The incidents of a virtual server, newest first, and those of which people are still to be told.
 final class Incidents {
-    private static final RecordKind<Incident> UNTOLD =
+    static final RecordKind<Incident> UNTOLD =
             RecordKind.ofServer("quarantine/untold/", RecordCodec.json(Incident.class), RecordLifetime.TRANSIENT);
-    private static final RecordKind<Incident> ALL =
+    static final RecordKind<Incident> ALL =
             RecordKind.ofServer("quarantine/incident/", RecordCodec.json(Incident.class), RecordLifetime.PERMANENT);
     private static final int COUNT_MAX = 100_000;
     private static final int UNTOLD_MAX = 10_000;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.posthouse.delivery.Incident;
-import org.posthouse.jobs.Parallel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +25,7 @@ record Notices(Quarantine quarantine, Site site, Mailer mailer) {
             readers(incident).forEach(reader -> readers.computeIfAbsent(reader, _ -> new ArrayList<>())
                     .add(incident));
         }
-        Parallel.forEach(readers.entrySet().stream(), each -> write(each.getKey(), each.getValue()));
+        quarantine.inParallel(readers.entrySet().stream(), each -> write(each.getKey(), each.getValue()));
         quarantine.incidentLog().told(untold);
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -15,6 +16,7 @@ import org.posthouse.delivery.DeliveryPlan;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.IncidentSink;
 import org.posthouse.delivery.Outgoing;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -34,7 +36,7 @@ import org.posthouse.wire.TrustedClock;
 
 /// The quarantine of one virtual server; one object on each node. Methods throw [StoreException] as the store does.
 public final class Quarantine implements IncidentSink {
-    private static final RecordKind<Held> HELD =
+    static final RecordKind<Held> HELD =
             RecordKind.ofServer("quarantine/held/", RecordCodec.json(Held.class), RecordLifetime.PERMANENT);
     /// Owns the mailbox with the bodies. It is no address, so nobody can log in as it or send to it.
     private static final String USER = "quarantine";
@@ -47,24 +49,31 @@ public final class Quarantine implements IncidentSink {
     private final Supplier<QuarantineSettings> settings;
     private final Tracer tracer;
     private final InstantSource clock;
+    private final Background background;
     private final Records<Held> held;
     private final Incidents incidents;
     private final StoredVerdicts verdicts;
     private final List<Object> locks =
             Stream.generate(Object::new).limit(STRIPES).toList();
 
-    /// @param settings as they are at present
-    public Quarantine(MailStore store, Supplier<QuarantineSettings> settings, Tracer tracer, InstantSource clock) {
+    /// @param settings returns the current settings
+    public Quarantine(
+            MailStore store,
+            Supplier<QuarantineSettings> settings,
+            Tracer tracer,
+            InstantSource clock,
+            Background background) {
         this.store = store;
         this.settings = settings;
         this.tracer = tracer;
         this.clock = clock;
+        this.background = background;
         this.held = HELD.in(store);
         this.incidents = new Incidents(store);
         this.verdicts = new StoredVerdicts(store, clock);
     }
 
-    /// What was scanned before.
+    @Override
     public StoredVerdicts verdicts() {
         return verdicts;
     }
@@ -226,7 +235,7 @@ public final class Quarantine implements IncidentSink {
         Instant before = TrustedClock.earliest(clock).minus(settings().kept());
         if (usage().messages() > 0) {
             MailboxView all = store.view(mailboxId());
-            Parallel.forEach(
+            inParallel(
                     IntStream.range(0, all.size())
                             .mapToObj(at -> row(all.uid(at)))
                             .flatMap(Optional::stream)
@@ -251,6 +260,11 @@ public final class Quarantine implements IncidentSink {
 
     void trace(Held message, Tracer.Step step, List<String> users, String text) {
         tracer.note(message.incident(), step, users, text);
+    }
+
+    /// Makes changes side by side, see [Parallel].
+    <T> void inParallel(Stream<T> all, Consumer<T> change) {
+        Parallel.forEach(background, all, change);
     }
 
     MailStore store() {

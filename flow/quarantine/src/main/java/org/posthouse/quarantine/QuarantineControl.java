@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
 import org.posthouse.jobs.BackgroundJob;
-import org.posthouse.jobs.Parallel;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.slf4j.Logger;
@@ -97,7 +96,7 @@ public final class QuarantineControl {
     }
 
     public Recall recall() {
-        return new Recall(quarantine.store(), site, removals);
+        return new Recall(quarantine, site, removals);
     }
 
     public StoreScans scans() {
@@ -176,7 +175,7 @@ public final class QuarantineControl {
         }
         removals.finish();
         AtomicReference<Changed> sum = new AtomicReference<>(Changed.NONE);
-        Parallel.forEach(
+        quarantine.inParallel(
                 matching(which, released), message -> sum.accumulateAndGet(change.apply(message), Changed::plus));
         return sum.get();
     }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.posthouse.delivery.Heading;
 import org.posthouse.delivery.Incident;
-import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.MailStore;
@@ -21,6 +20,7 @@ public final class Recall {
     private static final int COPIES_MAX = 100_000;
     private static final int ROUNDS_MAX = 3;
 
+    private final Quarantine quarantine;
     private final MailStore store;
     private final Site site;
     private final Removals removals;
@@ -48,8 +48,9 @@ public final class Recall {
         }
     }
 
-    Recall(MailStore store, Site site, Removals removals) {
-        this.store = store;
+    Recall(Quarantine quarantine, Site site, Removals removals) {
+        this.quarantine = quarantine;
+        this.store = quarantine.store();
         this.site = site;
         this.removals = removals;
     }
@@ -79,7 +80,7 @@ public final class Recall {
         List<Copy> taken = Collections.synchronizedList(new ArrayList<>());
         for (int round = 1; true; round++) { // users move messages meanwhile
             Search found = new Search(which);
-            Parallel.forEach(found.matches.values().stream(), match -> removals.take(id, match.copies(), find)
+            quarantine.inParallel(found.matches.values().stream(), match -> removals.take(id, match.copies(), find)
                     .forEach(copy -> taken.add(match.shown(copy))));
             if (found.matches.isEmpty() || round == ROUNDS_MAX) {
                 return new Result(List.copyOf(taken), found.unreadable.size());

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.SentCopies;
-import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -44,7 +43,7 @@ record Releases(Quarantine quarantine, Mailer mailer) {
             Held message = found.orElseThrow();
             boolean taken = message.incident().source() == Incident.Source.STORE;
             if (taken) {
-                Parallel.forEach(some.stream(), each -> putBack(message, each));
+                quarantine.inParallel(some.stream(), each -> putBack(message, each));
             } else {
                 send(
                         message,
@@ -58,7 +57,7 @@ record Releases(Quarantine quarantine, Mailer mailer) {
                     .toList()));
             quarantine.trace(message, Tracer.Step.RELEASED, Quarantine.users(some), "from quarantine, by " + by);
             if (taken) {
-                Parallel.forEach(some.stream(), each -> quarantine.execute(new Action.Forget(session(each))));
+                quarantine.inParallel(some.stream(), each -> quarantine.execute(new Action.Forget(session(each))));
             }
             return some.size();
         }

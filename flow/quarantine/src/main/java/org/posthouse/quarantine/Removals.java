@@ -8,7 +8,6 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Heading;
 import org.posthouse.delivery.Incident;
-import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.Headers;
 import org.posthouse.mail.Rights;
 import org.posthouse.mail.UidSet;
@@ -24,7 +23,7 @@ import org.posthouse.mailstore.records.Records;
 /// Takes messages out of mailboxes into quarantine. The body is linked there first, then the record is written with a
 /// mark, then the copies go, then the mark. Whoever finds a mark finishes the work.
 final class Removals {
-    private static final RecordKind<Long> UNFINISHED =
+    static final RecordKind<Long> UNFINISHED =
             RecordKind.ofServer("quarantine/removing/", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
     private final Quarantine quarantine;
     private final String virtualServer;
@@ -100,7 +99,7 @@ final class Removals {
 
     private Set<Held.Recipient> remove(Held message) {
         Set<Held.Recipient> removed = ConcurrentHashMap.newKeySet();
-        Parallel.forEach(message.recipients().stream(), each -> unlessGone(new Action.Remove(
+        quarantine.inParallel(message.recipients().stream(), each -> unlessGone(new Action.Remove(
                         each.origin().mailboxId(), UidSet.of(each.origin().uid())))
                 .filter(expunged -> !expunged.uids().isEmpty())
                 .ifPresent(_ -> removed.add(each)));

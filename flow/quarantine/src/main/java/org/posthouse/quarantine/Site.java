@@ -1,39 +1,109 @@
 package org.posthouse.quarantine;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ByteSize;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.ClusterSettings;
+import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.delivery.AddressBook;
+import org.posthouse.delivery.RecipientPlace;
 import org.posthouse.delivery.journal.JournalRules;
+import org.posthouse.delivery.rules.SieveRules;
+import org.posthouse.directory.ReleaseAddress;
+import org.posthouse.mailstore.StoreException;
 
-/// The cluster around the quarantine of one virtual server. Methods throw as the store does if they cannot answer now.
-public interface Site {
-    String virtualServer();
-
-    /// Those of the virtual server.
-    List<String> users();
-
-    /// The virtual server of a user; empty for any other address.
-    Optional<String> home(String address);
-
-    /// Whom an address leads to, as the transport queue names recipients; empty if mail for it would be refused.
-    List<String> locate(String address);
-
-    /// Whether the virtual server has a transport, for mail to others than its own users.
-    boolean hasTransport();
-
-    /// Whether an administrator's Sieve script runs for a user.
-    default boolean hasAdminScript(String user) {
-        return false;
+/// What the quarantine of a virtual server looks up in the image and the directory. A lookup that cannot be answered
+/// now throws as the store does.
+///
+/// @param notices the folder of the operator's texts
+public record Site(String virtualServer, Supplier<ClusterImage> image, AddressBook addresses, Path notices) {
+    static QuarantineSettings settings(ClusterSettings set) {
+        return new QuarantineSettings(
+                Duration.ofDays(set.get(MailSettings.QUARANTINE_DAYS)),
+                ByteSize.parse(set.get(MailSettings.QUARANTINE_SIZE_MAX)).bytes(),
+                set.get(MailSettings.QUARANTINE_DIGEST),
+                set.get(MailSettings.NOTIFY_ADMINISTRATOR),
+                set.get(MailSettings.NOTIFY_SENDERS),
+                set.get(MailSettings.NOTIFY_RECIPIENTS),
+                Duration.ofDays(set.get(MailSettings.SCAN_STORE_DAYS)));
     }
 
-    /// Which archives get a report on a released message.
-    JournalRules journal();
+    List<String> users() {
+        return image.get().directory().users().values().stream()
+                .filter(user -> user.virtualServer().equals(virtualServer))
+                .map(User::address)
+                .toList();
+    }
 
-    /// Who signs notices to an address.
-    String postmaster(String to);
+    /// Returns the virtual server of a user; empty for any other address.
+    Optional<String> home(String address) {
+        DirectoryImage directory = image.get().directory();
+        return Optional.ofNullable(directory.users().get(directory.currentAddress(address)))
+                .map(User::virtualServer);
+    }
 
-    /// Where a user's reply to a digest goes.
-    String releaseAddress(String user);
+    /// Returns whom an address leads to, as the queue names recipients; empty if mail for it would be refused.
+    List<String> locate(String address) {
+        try {
+            RecipientPlace place = addresses.locate(address);
+            return place instanceof RecipientPlace.Outside ? List.of(address) : place.everybody();
+        } catch (IOException e) {
+            throw new StoreException(StoreException.Kind.OVERLOADED, "the directory is unavailable", e);
+        }
+    }
 
-    /// In the language of an address.
-    NoticeTexts texts(String to);
+    boolean hasTransport() {
+        return Stream.ofNullable(image.get().virtualServers().get(virtualServer))
+                .flatMap(server -> server.resources().values().stream())
+                .anyMatch(resource -> resource.type().equals("transport"));
+    }
+
+    boolean hasAdminScript(String user) {
+        return SieveRules.hasAdminScript(image.get(), user);
+    }
+
+    /// Returns the sender of notices to an address.
+    String postmaster(String to) {
+        Set<String> ours = image.get().directory().domains().keySet();
+        String domain = ours.isEmpty() || ours.contains(Addresses.domain(to))
+                ? Addresses.domain(to)
+                : ours.iterator().next();
+        return Addresses.withAsciiDomain("postmaster@" + domain);
+    }
+
+    /// Returns where a user's reply to a digest goes.
+    String releaseAddress(String user) {
+        return ReleaseAddress.of(virtualServer, Addresses.asciiDomain(user));
+    }
+
+    /// Returns the texts in the language of an address.
+    NoticeTexts texts(String to) {
+        Map<String, String> languages = new HashMap<>();
+        for (String item : image.get().settings().get(MailSettings.NOTIFY_LANGUAGE)) {
+            int colon = item.lastIndexOf(':');
+            languages.put(item.substring(0, Math.max(0, colon)), item.substring(colon + 1));
+        }
+        return new NoticeTexts(
+                notices,
+                Stream.of(to, Addresses.domain(to), Addresses.asciiDomain(to), "")
+                        .flatMap(whose -> Stream.ofNullable(languages.get(whose)))
+                        .findFirst()
+                        .orElse("en"));
+    }
+
+    JournalRules journal() {
+        return new JournalRules(image.get());
+    }
 }

@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Incident;
-import org.posthouse.jobs.Parallel;
 import org.posthouse.mail.FieldText;
 import org.posthouse.mailstore.Attributes;
 import org.posthouse.mailstore.MailStore;
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// Scans stored mail for viruses, new to old, one message at a time: when an operator asks, and in the background when
 /// signatures have changed. Progress is stored after each step, so the next owner goes on from there.
 public final class StoreScans {
-    private static final RecordKind<StoreScan> SCANS =
+    static final RecordKind<StoreScan> SCANS =
             RecordKind.ofServer("quarantine/scan/", RecordCodec.json(StoreScan.class), RecordLifetime.TRANSIENT);
     private static final Logger LOG = LoggerFactory.getLogger(StoreScans.class);
     private static final Duration STEP = Duration.ofSeconds(5);
@@ -214,7 +213,7 @@ public final class StoreScans {
             }
         });
         AtomicInteger taken = new AtomicInteger();
-        Parallel.forEach(copies.entrySet().stream(), each -> {
+        quarantine.inParallel(copies.entrySet().stream(), each -> {
             Incident.Find find = new Incident.Find(
                     Incident.Find.VIRUS, found.get(each.getKey()).reason());
             taken.addAndGet(removals.take(id(each.getValue().getFirst()), each.getValue(), find)

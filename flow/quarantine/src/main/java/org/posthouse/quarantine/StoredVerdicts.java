@@ -24,7 +24,7 @@ import org.posthouse.scan.ScanReport;
 /// What engines have said of bodies today and yesterday, so that no owner scans them again with the same signatures.
 /// Verdicts are written behind, many in one entry: a lost one costs a scan, and no message waits for it.
 public final class StoredVerdicts implements KeptVerdicts {
-    private static final RecordKind<Kept> SAVED =
+    static final RecordKind<Kept> SAVED =
             RecordKind.ofServer("quarantine/verdict/", RecordCodec.json(Kept.class), RecordLifetime.PERMANENT);
     private static final int UNSAVED_MAX = 20_000;
     private static final int FINDINGS_MAX = 5;

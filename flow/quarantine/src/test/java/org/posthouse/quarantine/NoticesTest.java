@@ -32,7 +32,7 @@ class NoticesTest extends QuarantineFixture {
 
         for (String charset : List.of("UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252")) {
             Files.writeString(folder.resolve("de-ch.txt"), "[sender] \r\nGrüezi {count}\r\n", Charset.forName(charset));
-            assertThat(texts(BOB).fill("sender", Map.of("count", "2"))).isEqualTo("Grüezi 2");
+            assertThat(site().texts(BOB).fill("sender", Map.of("count", "2"))).isEqualTo("Grüezi 2");
         }
     }
 

@@ -23,10 +23,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.FirstPlan;
+import org.posthouse.cluster.change.Change;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.Event;
+import org.posthouse.cluster.coordinator.Coordinator;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.delivery.AddressBook;
 import org.posthouse.delivery.DeliveryIds;
 import org.posthouse.delivery.Heading;
 import org.posthouse.delivery.Incident;
-import org.posthouse.delivery.journal.JournalRules;
+import org.posthouse.delivery.RecipientPlace;
+import org.posthouse.directory.Directory;
+import org.posthouse.jobs.Background;
+import org.posthouse.login.Sasl;
+import org.posthouse.login.ScramSalt;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.Action;
@@ -49,7 +60,7 @@ import org.posthouse.scan.Verdict;
 import org.posthouse.wire.TrustedClock;
 
 /// A real store, whose owner can be lost after any entry, with three users and an engine that knows one word.
-abstract class QuarantineFixture implements Site, VirusScanner {
+abstract class QuarantineFixture implements AddressBook, VirusScanner {
     static final String ANN = "ann@example.org";
     static final String BOB = "bob@example.org";
     static final String ADMIN = "admin@example.org";
@@ -59,6 +70,10 @@ abstract class QuarantineFixture implements Site, VirusScanner {
     Path folder;
 
     MailStore store;
+
+    /// The store as an owner sees it that is lost after [#entriesLeft].
+    MailStore losing;
+
     Quarantine quarantine;
     QuarantineControl control;
     QuarantineSettings settings = QuarantineSettings.QUIET;
@@ -69,7 +84,7 @@ abstract class QuarantineFixture implements Site, VirusScanner {
             new TrustedClock(() -> now.plus(clockError).toEpochMilli(), () -> now.toEpochMilli());
     String virus = "unknown so far";
     boolean idle = true;
-    ClusterImage image = ClusterImage.EMPTY;
+    ClusterImage image;
     Runnable duringScan = () -> {};
     final List<String> scanned = new ArrayList<>();
     final AtomicInteger entriesLeft = new AtomicInteger();
@@ -78,6 +93,7 @@ abstract class QuarantineFixture implements Site, VirusScanner {
 
     @BeforeEach
     void open() throws IOException {
+        createCluster();
         memory = new StoreMemory();
         group = new StorageGroup(folder.resolve("store"), memory, StoreSettings.defaults(), new Gate("n1.1"));
         store = StoreService.openAlone(group, new LocalLog(group));
@@ -93,7 +109,7 @@ abstract class QuarantineFixture implements Site, VirusScanner {
     /// Knows nothing but what is stored.
     void nextOwner() {
         entriesLeft.set(Integer.MAX_VALUE);
-        MailStore losing = (MailStore) Proxy.newProxyInstance(
+        losing = (MailStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {MailStore.class}, (_, method, arguments) -> {
                     if (method.getName().equals("execute") && entriesLeft.getAndDecrement() <= 0) {
                         throw new StoreException(StoreException.Kind.NOT_OPEN, "lost");
@@ -104,8 +120,8 @@ abstract class QuarantineFixture implements Site, VirusScanner {
                         throw e.getCause();
                     }
                 });
-        quarantine = new Quarantine(losing, () -> settings, Tracer.NONE, clock);
-        control = new QuarantineControl(quarantine, this, this);
+        quarantine = new Quarantine(losing, () -> settings, Tracer.NONE, clock, Background.system());
+        control = new QuarantineControl(quarantine, site(), this);
     }
 
     /// Loses the owner after so many entries, unless the work needs no more, and repeats it at the next.
@@ -183,7 +199,7 @@ abstract class QuarantineFixture implements Site, VirusScanner {
 
     List<StoredMessage> mail(String user) {
         List<StoredMessage> all = new ArrayList<>();
-        StoredMessage.forEach(store, this, about("", user), all::add);
+        StoredMessage.forEach(store, site(), about("", user), all::add);
         return all.reversed();
     }
 
@@ -201,44 +217,51 @@ abstract class QuarantineFixture implements Site, VirusScanner {
         }
     }
 
-    @Override
-    public String virtualServer() {
-        return "vs1";
+    Site site() {
+        return new Site("vs1", () -> image, this, folder);
     }
 
-    @Override
-    public List<String> users() {
+    static List<String> users() {
         return List.of(ANN, BOB, ADMIN);
     }
 
-    @Override
-    public Optional<String> home(String address) {
-        return Optional.of("vs1").filter(_ -> users().contains(address));
+    void apply(Event event) {
+        image = image.apply(new Change(image.version(), 0, List.of(event))).image();
+    }
+
+    private void createCluster() {
+        var resources = List.of(
+                new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()),
+                new FirstPlan.PlannedResource("transport", "transport", new TreeMap<>(), List.of("storage")));
+        var nodes = Stream.of(1, 2, 3)
+                .map(n -> new FirstPlan.PlannedNode("n" + n, "127.0.0." + n, 1, 2, ""))
+                .toList();
+        image = new FirstPlan(
+                        "id",
+                        "test",
+                        nodes,
+                        List.of(new FirstPlan.PlannedServer("vs1", resources)),
+                        List.of("example.org"))
+                .image(0);
+        users().forEach(user -> apply(new Event.UserPut(new DirectoryImage.User(user, "", "vs1", true, 0))));
+        Coordinator.decide(image, new Command.SetClusterProperty("notify-language", "en," + BOB + ":de-ch"), 0)
+                .events()
+                .forEach(this::apply);
     }
 
     @Override
-    public List<String> locate(String address) {
-        return address.startsWith("nobody@") ? List.of() : List.of(address);
+    public RecipientPlace locate(String address) {
+        return RecipientPlace.of(Directory.resolve(image.directory(), address));
     }
 
     @Override
-    public boolean hasTransport() {
-        return true;
+    public Optional<Known> verify(Sasl.Credentials credentials) {
+        throw new AssertionError("nobody logs in here");
     }
 
     @Override
-    public String postmaster(String to) {
-        return "postmaster@example.org";
-    }
-
-    @Override
-    public String releaseAddress(String user) {
-        return "quarantine-vs1@example.org";
-    }
-
-    @Override
-    public NoticeTexts texts(String to) {
-        return new NoticeTexts(folder, to.equals(BOB) ? "de-ch" : "en");
+    public ScramSalt salt(String user) {
+        throw new AssertionError("nobody logs in here");
     }
 
     @Override
@@ -270,10 +293,5 @@ abstract class QuarantineFixture implements Site, VirusScanner {
     @Override
     public boolean withholds(Verdict verdict, String user) {
         return !user.equals(ADMIN);
-    }
-
-    @Override
-    public JournalRules journal() {
-        return new JournalRules(image);
     }
 }

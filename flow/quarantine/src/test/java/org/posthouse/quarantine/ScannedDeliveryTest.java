@@ -56,6 +56,7 @@ import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.FolderSettings;
 import org.posthouse.folders.PublicFolder;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.MimePart;
 import org.posthouse.mail.MimeScanner;
 import org.posthouse.mailstore.Action;
@@ -146,9 +147,10 @@ class ScannedDeliveryTest {
     void begin(@TempDir Path folder) throws IOException {
         group = new StorageGroup(folder.resolve("vs1"), MEMORY, StoreSettings.defaults(), new Gate("n1.1"));
         store = StoreService.openAlone(group, new LocalLog(group));
-        quarantine = new Quarantine(store, () -> QuarantineSettings.QUIET, Tracer.NONE, InstantSource.system());
+        quarantine = new Quarantine(
+                store, () -> QuarantineSettings.QUIET, Tracer.NONE, InstantSource.system(), Background.system());
         spools = new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT);
-        var _ = engine.start(_ -> {});
+        var _ = engine.start(Background.system(), _ -> {});
         apply(new Event.DomainAdded(new DirectoryImage.Domain("example.org")));
     }
 
@@ -192,7 +194,7 @@ class ScannedDeliveryTest {
                         .toList(),
                 attributes);
         ServerScanner scanner = new ServerScanner(
-                new Scanner(KeptVerdicts.NONE),
+                new Scanner(KeptVerdicts.NONE, Background.system()),
                 engines,
                 engines.stream().map(WatchedEngine::name).toList(),
                 new ScanPolicies(image),

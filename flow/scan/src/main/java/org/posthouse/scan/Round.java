@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.posthouse.jobs.Background;
 import org.posthouse.scan.EngineSelection.Candidate;
 
 /// Asks engines about one message, side by side, until [EngineSelection] wants no more answers or time is up.
@@ -21,11 +22,18 @@ final class Round {
     private final Map<String, Opinion> opinions = new TreeMap<>();
     private final Set<String> asked = new HashSet<>();
     private final BlockingQueue<Opinion> arriving = new LinkedBlockingQueue<>(); // at most one for each engine
+    private final Background background;
     private final Policy policy;
     private final Deadline deadline;
     private final Function<WatchedEngine, Opinion> scan;
 
-    Round(List<WatchedEngine> all, Policy policy, Deadline deadline, Function<WatchedEngine, Opinion> scan) {
+    Round(
+            Background background,
+            List<WatchedEngine> all,
+            Policy policy,
+            Deadline deadline,
+            Function<WatchedEngine, Opinion> scan) {
+        this.background = background;
         this.policy = policy;
         this.deadline = deadline;
         this.scan = scan;
@@ -83,7 +91,7 @@ final class Round {
 
     private void ask(String name) {
         if (asked.add(name) && !deadline.passed()) {
-            Thread.ofVirtual().name("scan-" + name).start(() -> arriving.add(scan.apply(engines.get(name))));
+            background.start("scan-" + name, () -> arriving.add(scan.apply(engines.get(name))));
         }
     }
 }

@@ -10,20 +10,27 @@ import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.posthouse.jobs.Background;
 
 /// Has messages scanned by several engines, and gives one verdict on each. One for a virtual server; thread-safe.
 public final class Scanner {
     private static final int SLOW_MESSAGES_MAX = 10_000;
 
     private final KeptVerdicts kept;
+    private final Background background;
     private final Map<String, CountDownLatch> underWay = new ConcurrentHashMap<>();
     private final SequencedMap<String, List<Timeout>> slow = new LinkedHashMap<>();
 
     /// If the engine has been out of service since, the time-out was not the message's fault.
     private record Timeout(WatchedEngine engine, int outages) {}
 
-    public Scanner(KeptVerdicts kept) {
+    public Scanner(KeptVerdicts kept, Background background) {
         this.kept = kept;
+        this.background = background;
+    }
+
+    public Background background() {
+        return background;
     }
 
     /// Scans within the policy's time limit.
@@ -36,9 +43,9 @@ public final class Scanner {
         CountDownLatch done = new CountDownLatch(1);
         try (LentBody lent = new LentBody(body);
                 Deadline deadline = new Deadline(policy.timeLimit())) {
-            long patienceEnd = System.nanoTime() + deadline.leftNanos() / 2;
+            long patienceEnd = background.nanos() + deadline.leftNanos() / 2;
             for (CountDownLatch earlier; (earlier = underWay.putIfAbsent(hash, done)) != null; ) {
-                if (!earlier.await(patienceEnd - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                if (!earlier.await(patienceEnd - background.nanos(), TimeUnit.NANOSECONDS)) {
                     throw new IOException("the same message is still being scanned");
                 }
             }
@@ -47,8 +54,8 @@ public final class Scanner {
                     .map(engine -> new Timeout(engine, engine.outages()))
                     .toList();
             List<Opinion> remembered = kept.find(hash);
-            Round round =
-                    new Round(engines, policy, deadline, engine -> engine.scan(lent.body(), hash, origin, deadline));
+            Round round = new Round(
+                    background, engines, policy, deadline, engine -> engine.scan(lent.body(), hash, origin, deadline));
             remembered.forEach(round::reuse);
             if (timeouts.size() >= policy.timeoutsMax()) {
                 timeouts.forEach(timeout -> round.reuse(

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.posthouse.jobs.Background;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,11 +80,11 @@ public final class WatchedEngine {
     /// Tries the engine, then keeps watching it, also while it is down or held back.
     ///
     /// @param changes is told the first status, then each new state or signature version
-    public Status start(Consumer<Status> changes) {
-        Watch begun = new Watch(changes);
+    public Status start(Background background, Consumer<Status> changes) {
+        Watch begun = new Watch(background, changes);
         replaceWatch(begun);
         begun.check();
-        Thread.ofVirtual().name("watch-engine-" + name).start(begun);
+        background.start("watch-engine-" + name, begun);
         return status;
     }
 
@@ -237,10 +238,12 @@ public final class WatchedEngine {
     private final class Watch implements Runnable {
         final Semaphore doubts = new Semaphore(0);
 
+        private final Background background;
         private final Consumer<Status> changes;
         private long triedNanos;
 
-        Watch(Consumer<Status> changes) {
+        Watch(Background background, Consumer<Status> changes) {
+            this.background = background;
             this.changes = changes;
         }
 
@@ -248,7 +251,7 @@ public final class WatchedEngine {
         public void run() {
             try {
                 for (int rechecks = 0; watch == this; ) {
-                    Thread.sleep(RECHECK_AFTER);
+                    background.sleep(RECHECK_AFTER);
                     rechecks = status.state() == State.DOWN ? rechecks + 1 : 0;
                     if (rechecks == 0 || rechecks > RECHECKS_MAX) {
                         var _ = doubts.tryAcquire(CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
@@ -263,7 +266,7 @@ public final class WatchedEngine {
 
         synchronized void confirm(boolean updated) {
             if (status.state() == State.UP
-                    && (updated || System.nanoTime() - triedNanos > TRIAL_BACKS_FINDS_FOR.toNanos())) {
+                    && (updated || background.nanos() - triedNanos > TRIAL_BACKS_FINDS_FOR.toNanos())) {
                 trialDue = true;
                 check();
             }
@@ -310,12 +313,12 @@ public final class WatchedEngine {
             if (before.state() == State.UP
                     && signatures.equals(before.signatures())
                     && !trialDue
-                    && System.nanoTime() - triedNanos < TRIAL_EVERY.toNanos()) {
+                    && background.nanos() - triedNanos < TRIAL_EVERY.toNanos()) {
                 return before;
             }
             trialDue = false;
             Status tried = Trial.run(settings.purpose(), signatures, WatchedEngine.this::probe);
-            triedNanos = System.nanoTime();
+            triedNanos = background.nanos();
             // A filter passes without a test, which shows nothing about its health.
             if (tried.state() == State.UP && settings.purpose() != Purpose.FILTER) {
                 errors.trialPassed();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.jobs.Background;
 import org.posthouse.scan.WatchedEngine.State;
 import org.posthouse.testkit.Wait;
 
@@ -98,7 +99,7 @@ class EngineFailuresTest {
     void anEmptyDatabaseIsHeldBackAndTold() throws IOException {
         List<WatchedEngine.Status> told = new CopyOnWriteArrayList<>();
         failure = Failure.EMPTY;
-        assertThat(engine.start(told::add).state()).isEqualTo(State.HELD_BACK);
+        assertThat(engine.start(Background.system(), told::add).state()).isEqualTo(State.HELD_BACK);
         assertThat(engine.check().state()).isEqualTo(State.HELD_BACK);
         assertThat(told).map(WatchedEngine.Status::reason).containsExactly("it let the EICAR test file pass");
         assertThat(rig.scan(Rig.VIRUS).action()).isEqualTo(ScanAction.DEFER);
@@ -117,7 +118,7 @@ class EngineFailuresTest {
     @Test
     void oneThatWasDownComesBackByItself() {
         failure = Failure.DOWN;
-        assertThat(engine.start(_ -> {}).state()).isEqualTo(State.DOWN);
+        assertThat(engine.start(Background.system(), _ -> {}).state()).isEqualTo(State.DOWN);
         failure = Failure.NONE;
         Wait.until("it is up", () -> engine.status().state() == State.UP);
         assertThat(Instant.ofEpochMilli(engine.status().signatures().builtMillis())

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.posthouse.jobs.Background;
 import org.posthouse.testkit.Wait;
 
 /// Engines of one test, and a scanner that keeps its verdicts in memory.
@@ -22,7 +23,7 @@ final class Rig implements AutoCloseable, KeptVerdicts {
             new Engines.Machine(Path.of(System.getProperty("java.io.tmpdir")), List.of(), Map.of());
 
     final List<WatchedEngine> engines = new ArrayList<>();
-    final Scanner scanner = new Scanner(this);
+    final Scanner scanner = new Scanner(this, Background.system());
     private final Map<String, List<Opinion>> kept = new ConcurrentHashMap<>();
 
     static Policy policy(Bias bias, int agreeToRefuse, int agreeToQuarantine) {
@@ -51,7 +52,7 @@ final class Rig implements AutoCloseable, KeptVerdicts {
 
     WatchedEngine add(WatchedEngine engine) {
         engines.add(engine);
-        var _ = engine.start(_ -> {});
+        var _ = engine.start(Background.system(), _ -> {});
         return engine;
     }
 

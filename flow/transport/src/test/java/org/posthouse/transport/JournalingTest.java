@@ -19,6 +19,7 @@ import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.journal.JournalRules;
 import org.posthouse.delivery.scanning.ScanPolicies;
 import org.posthouse.delivery.scanning.ServerScanner;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.MimeScanner;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.Attributes;
@@ -36,7 +37,12 @@ class JournalingTest extends SieveFixture {
     void withoutEngines() throws IOException {
         SpoolSpace spools = new SpoolSpace(folder.resolve("spool"), SpoolSpace.Limits.DEFAULT);
         scanner = () -> Optional.of(new ServerScanner(
-                new Scanner(KeptVerdicts.NONE), List.of(), List.of(), new ScanPolicies(image), null, spools));
+                new Scanner(KeptVerdicts.NONE, Background.system()),
+                List.of(),
+                List.of(),
+                new ScanPolicies(image),
+                null,
+                spools));
         alias(SALES, BOB);
         list(MailingList.Posting.ANYONE, CID, "dan@far.example");
     }

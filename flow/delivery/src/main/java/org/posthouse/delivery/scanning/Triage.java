@@ -34,7 +34,7 @@ public final class Triage {
     private final MessageEditor editor;
     private final Origin origin;
     private final boolean accepted;
-    private final long began = System.nanoTime();
+    private final long began;
     private final Map<Integer, Verdict> ofParts = new HashMap<>();
 
     /// Recipients who are treated alike.
@@ -46,6 +46,7 @@ public final class Triage {
         this.editor = editor;
         this.origin = origin;
         this.accepted = accepted;
+        this.began = scanner.scanner().background().nanos();
     }
 
     /// One treatment for each recipient. Either all are refused or none.
@@ -104,7 +105,8 @@ public final class Triage {
         List<Integer> bad = new ArrayList<>();
         for (int index : leaves.keySet()) {
             if (leaves.size() > PARTS_MAX
-                    || System.nanoTime() - began > policy.timeLimit().toNanos()) {
+                    || scanner.scanner().background().nanos() - began
+                            > policy.timeLimit().toNanos()) {
                 return wanted.instead(ScanAction.QUARANTINE, "scanning each part takes too long");
             }
             Verdict verdict = ofPart(index, leaves.get(index), policy);

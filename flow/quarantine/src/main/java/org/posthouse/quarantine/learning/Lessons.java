@@ -40,8 +40,7 @@ public record Lessons(MailStore store) {
     private static final String SPAM = "$Junk";
 
     /// The UID of a body's lesson, by class and body id. It makes a repeated move add nothing.
-    private static final RecordKind<Long> BY_BODY =
-            RecordKind.ofUser("lesson/", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
+    static final RecordKind<Long> BY_BODY = RecordKind.ofUser("lesson/", RecordCodec.NUMBER, RecordLifetime.TRANSIENT);
 
     /// A position after a lesson. It means the start once a restore has replaced the mailbox.
     public record Cursor(long mailboxId, long uidValidity, long uid) {

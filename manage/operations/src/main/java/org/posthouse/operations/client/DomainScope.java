@@ -10,8 +10,8 @@ import org.posthouse.admin.Authorization;
 import org.posthouse.http.DeniedException;
 import org.posthouse.quarantine.Listed;
 import org.posthouse.quarantine.QuarantineFilter;
+import org.posthouse.quarantine.QuarantineRequest;
 import org.posthouse.services.flow.TraceLine;
-import org.posthouse.services.scanning.QuarantineRequest;
 
 /// Cuts traces and the quarantine down to what [Authorization] allows. A message may have recipients in
 /// several domains.

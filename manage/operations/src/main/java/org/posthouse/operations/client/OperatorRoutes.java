@@ -33,6 +33,11 @@ record OperatorRoutes(ClusterControl control) implements CallRoutes {
     }
 
     @Override
+    public Optional<Link> awaitLink(String node) throws IOException {
+        return Optional.of(control.own(node));
+    }
+
+    @Override
     public boolean usesOperatorNames() {
         return true;
     }

@@ -1,9 +1,9 @@
 package org.posthouse.operations.cluster;
 
 import java.util.Optional;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Waiting;
-import org.posthouse.services.text.ByteSize;
 
 /// What the commands that move many users have in common.
 public record SpreadOptions(

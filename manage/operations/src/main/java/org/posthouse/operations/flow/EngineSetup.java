@@ -14,11 +14,11 @@ import org.posthouse.cluster.Node;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.flow.Scanning;
+import org.posthouse.delivery.engines.EngineProbe;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.StatusQuery;
 import org.posthouse.scan.PackagedEngine;
-import org.posthouse.services.scanning.EngineProbe;
 
 /// Looks for engines on the nodes, and adds those that all nodes have to every virtual server.
 public record EngineSetup(ClusterControl control) {
@@ -106,7 +106,7 @@ public record EngineSetup(ClusterControl control) {
                     throw Failures.refused(
                             node.name() + " is down, so its engines cannot be checked: start or evict it");
                 }
-                results.add(EngineProbe.CALL.ask(control.own(node.name()), probe));
+                results.add(control.calls().callNode(node.name(), EngineProbe.CALL, probe));
             }
         }
         return results;

@@ -18,6 +18,7 @@ import org.posthouse.agent.StatusReport;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.cluster.flow.ScanRule;
 import org.posthouse.delivery.Incident;
+import org.posthouse.delivery.engines.ScanFileService;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.Op;
@@ -25,7 +26,6 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.scan.Samples;
-import org.posthouse.services.scanning.ScanFileService;
 import org.posthouse.services.text.HostNames;
 import org.posthouse.services.text.TextTable;
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Node;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.delivery.engines.EngineProbe;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -26,11 +27,10 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
+import org.posthouse.quarantine.learning.LessonCalls;
 import org.posthouse.quarantine.learning.Lessons;
+import org.posthouse.quarantine.learning.SpamLearning;
 import org.posthouse.scan.PackagedEngine;
-import org.posthouse.services.scanning.EngineProbe;
-import org.posthouse.services.scanning.LessonService;
-import org.posthouse.services.scanning.SpamLearning;
 import org.posthouse.services.text.TextTable;
 
 @Topic(name = "scan")
@@ -113,7 +113,7 @@ public final class SpamOperations {
             String problem = "the node is down";
             try {
                 if (node.up()) {
-                    return Stream.of(SpamLearning.STATUS.ask(call.control().own(node.name()), ""));
+                    return Stream.of(call.control().calls().callNode(node.name(), SpamLearning.STATUS, ""));
                 }
             } catch (IOException e) {
                 problem = "the node does not answer: " + e.getMessage();
@@ -170,10 +170,12 @@ public final class SpamOperations {
                 throw Failures.refused(NOT_LEARNING);
             }
             JsonNode server = ClusterControl.virtualServer(call.control().status(), known.virtualServer());
-            long added = LessonService.ADD.ask(
-                    call.control().own(server.path("owner").asText()),
-                    new LessonService.FromFolder(server.path("storage").asText(), address, mailbox, spam));
-            if (added == LessonService.NO_FOLDER) {
+            long added = call.control()
+                    .calls()
+                    .call(
+                            LessonCalls.ADD,
+                            new LessonCalls.FromFolder(server.path("storage").asText(), address, mailbox, spam));
+            if (added == LessonCalls.NO_FOLDER) {
                 throw Failures.notFound(address + " has no folder '" + mailbox + "'");
             }
             return new Done(added + (added == 1 ? " new lesson" : " new lessons"));

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.posthouse.admin.Caller;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.UpdateRegistry;
@@ -25,7 +26,6 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.people.MoveProgress.MoveList;
-import org.posthouse.services.text.ByteSize;
 
 @Topic(name = "user")
 public final class MailMoveOperations {

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.posthouse.backup.BackupResult;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.moves.MailMove;
 import org.posthouse.cluster.moves.MailMove.Phase;
 import org.posthouse.cluster.moves.MailMoves;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.ClusterControl;
-import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
 

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.AddressingCommand.ChangeTeam;
@@ -30,7 +31,6 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures.UnknownNameException;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.operations.people.SendAsOperations.SendGrant;
-import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.TextTable;
 
 @Topic(name = "mailbox", help = "Add, change, show and remove team mailboxes, which have members and no password.")

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.directory.Addresses;
@@ -36,7 +37,6 @@ import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.people.UserOperations.CurrentUser;
-import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
 

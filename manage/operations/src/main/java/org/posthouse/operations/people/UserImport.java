@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.AddressingCommand;
 import org.posthouse.cluster.change.Command;
@@ -23,7 +24,6 @@ import org.posthouse.http.Account;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.people.UserTable.Column;
 import org.posthouse.operations.people.UserTable.Row;
-import org.posthouse.services.text.ByteSize;
 import org.posthouse.wire.LogText;
 
 /// What a table of users would change in the cluster: all rows are checked, as the cluster will, before any password

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command.AddAlias;
 import org.posthouse.cluster.change.Command.RemoveAlias;
@@ -34,7 +35,6 @@ import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.services.store.FolderRequest;
 import org.posthouse.services.store.FolderRequest.Shown;
 import org.posthouse.services.store.FolderService;
-import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.wire.LogText;
 

@@ -9,7 +9,7 @@ import org.posthouse.operations.Op;
 import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.quarantine.Listed;
-import org.posthouse.services.scanning.QuarantineRequest;
+import org.posthouse.quarantine.QuarantineRequest;
 
 @Topic(name = "incident", help = "Show what scanning has found, and what was done about it.")
 public final class IncidentOperations {

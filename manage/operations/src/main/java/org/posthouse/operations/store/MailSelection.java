@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.compliance.MailQuery;
 import org.posthouse.compliance.UserSet;
@@ -16,7 +17,6 @@ import org.posthouse.operations.Arg;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.text.ByteSize;
 import org.posthouse.services.text.Since;
 
 /// Whose mail `mail search` and `mail remove` look at, and for what.

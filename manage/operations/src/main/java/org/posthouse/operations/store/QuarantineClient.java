@@ -1,7 +1,6 @@
 package org.posthouse.operations.store;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,41 +16,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.admin.Authorization;
 import org.posthouse.admin.Caller;
+import org.posthouse.calls.Calls;
+import org.posthouse.calls.OwnerUnavailableException;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.link.Link;
 import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.DomainScope;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.quarantine.Listed;
+import org.posthouse.quarantine.QuarantineCall;
 import org.posthouse.quarantine.QuarantineControl;
-import org.posthouse.services.scanning.QuarantineRequest;
-import org.posthouse.services.scanning.QuarantineService;
-import org.posthouse.services.store.TransferService;
+import org.posthouse.quarantine.QuarantineRequest;
 
 /// Puts requests to the owners of virtual servers, and follows them through a failover.
 final class QuarantineClient {
-    /// A recall may read the header of every message.
-    private static final Duration ANSWER_WITHIN = Duration.ofHours(1);
-    private static final Duration OWNER_WITHIN = Duration.ofSeconds(15);
 
     private final ClusterControl control;
     private final Invocation call;
+    private final Calls calls;
     private final Optional<DomainScope> scope;
-    private ClusterImage image; // as last read
+    private final ClusterImage image;
     private final Map<String, String> failures = new ConcurrentSkipListMap<>();
 
     QuarantineClient(Invocation call) throws IOException {
         this.call = call;
         this.control = call.control();
         this.scope = DomainScope.of(control);
+        this.image = control.image();
+        this.calls = control.calls().startingFrom(image);
     }
 
-    synchronized ClusterImage image() throws IOException {
-        if (image == null) {
-            image = control.image();
-        }
+    ClusterImage image() {
         return image;
     }
 
@@ -71,7 +67,7 @@ final class QuarantineClient {
         return askOwners(only, request, type);
     }
 
-    /// The same within the caller's domains.
+    /// Returns the answers within the caller's domains.
     @SuppressWarnings("unchecked")
     // A narrowed request is of the same class.
     private <R> List<R> answers(String only, QuarantineRequest<R> request, Class<R> type) throws IOException {
@@ -128,27 +124,16 @@ final class QuarantineClient {
 
     private <R> R askOwner(String server, QuarantineRequest<R> request, Class<R> type) throws IOException {
         String by = control.caller().map(Caller::name).orElseGet(control::operator);
-        long endNanos = 0;
-        for (boolean first = true; true; first = false) {
-            try {
-                return QuarantineService.ask(owner(server, !first), by, server, request, type, ANSWER_WITHIN);
-            } catch (IOException e) {
-                if (first) {
-                    endNanos = System.nanoTime() + OWNER_WITHIN.toNanos();
-                    call.tell(server + ": " + e.getMessage() + ". Retrying; changes so far are not counted.");
-                } else if (System.nanoTime() - endNanos > 0) {
-                    throw e;
-                }
-                ClusterControl.pause();
+        try {
+            return QuarantineCall.ask(calls, server, by, request, type);
+        } catch (OwnerUnavailableException e) {
+            if (e.outcomeUnknown()
+                    && request instanceof QuarantineRequest.TakeBack recall
+                    && !recall.id().isEmpty()) {
+                throw new IOException(e.getMessage() + ". To undo: posthouse recall --undo " + recall.id(), e);
             }
+            throw e;
         }
-    }
-
-    private synchronized Link owner(String server, boolean anew) throws IOException {
-        if (anew) {
-            image = control.image();
-        }
-        return control.own(TransferService.node(image(), server));
     }
 
     private String failures() {

@@ -34,7 +34,7 @@ import org.posthouse.quarantine.NoticeTexts;
 import org.posthouse.quarantine.QuarantineControl.Changed;
 import org.posthouse.quarantine.QuarantineFilter;
 import org.posthouse.quarantine.QuarantineReport;
-import org.posthouse.services.scanning.QuarantineRequest;
+import org.posthouse.quarantine.QuarantineRequest;
 
 @Topic(name = "quarantine", help = "Show, release and delete mail that scanning or a recall has withheld.")
 public final class QuarantineOperations {

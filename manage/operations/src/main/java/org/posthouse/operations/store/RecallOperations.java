@@ -21,8 +21,8 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Failures.UsageException;
 import org.posthouse.quarantine.QuarantineFilter;
+import org.posthouse.quarantine.QuarantineRequest;
 import org.posthouse.quarantine.Recall;
-import org.posthouse.services.scanning.QuarantineRequest;
 import org.posthouse.services.text.TextTable;
 
 @Topic(name = "recall")

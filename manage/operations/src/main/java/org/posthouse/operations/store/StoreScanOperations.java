@@ -18,9 +18,9 @@ import org.posthouse.operations.OperationRequest;
 import org.posthouse.operations.Topic;
 import org.posthouse.operations.Waiting;
 import org.posthouse.operations.client.Accounts;
+import org.posthouse.quarantine.QuarantineRequest;
 import org.posthouse.quarantine.StoreScan;
 import org.posthouse.quarantine.StoreScans.Status;
-import org.posthouse.services.scanning.QuarantineRequest;
 import org.posthouse.services.text.Since;
 import org.posthouse.services.text.TextTable;
 

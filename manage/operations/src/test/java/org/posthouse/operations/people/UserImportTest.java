@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.LoginOffer;
 import org.posthouse.cluster.change.Change;
@@ -24,7 +25,6 @@ import org.posthouse.cluster.change.UserImportCommand.ChangeDirectory;
 import org.posthouse.cluster.change.UserImportCommand.RenewPassword;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
-import org.posthouse.services.text.ByteSize;
 
 /// Files of users, and what the cluster makes of them.
 class UserImportTest {

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.posthouse.cluster.ByteSize;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.change.Command.AddUser;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.people.UserTable.Column;
 import org.posthouse.operations.people.UserTable.Row;
-import org.posthouse.services.text.ByteSize;
 
 /// Tables of users as people save them, and what is said of rows that are wrong.
 class UserTableTest {

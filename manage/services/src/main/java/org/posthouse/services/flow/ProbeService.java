@@ -22,7 +22,6 @@ import org.posthouse.link.LinkServices;
 import org.posthouse.link.Opening;
 import org.posthouse.mailauth.DkimKey;
 import org.posthouse.services.machine.NodeSetup;
-import org.posthouse.services.scanning.ScanChecks;
 import org.posthouse.services.text.Reports;
 import org.posthouse.support.MailCheck;
 import org.posthouse.support.MailCheck.Topic;
@@ -58,9 +57,6 @@ public record ProbeService(
     public void register(LinkServices services) {
         services.register(KIND, LinkServices::nodesAndOperators, this);
         agent.testMailBy(this::checks);
-        agent.testScanningBy(() -> new ScanChecks(
-                        setup.name(), agent.image().named(), setup.folder().resolve("spool"))
-                .run());
     }
 
     /// A sample cluster probes nothing but itself, nor does one that sends nothing.

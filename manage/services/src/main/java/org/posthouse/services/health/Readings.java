@@ -27,7 +27,7 @@ import org.posthouse.monitoring.Activity;
 import org.posthouse.monitoring.Failovers;
 import org.posthouse.monitoring.Reading;
 import org.posthouse.quarantine.Quarantine;
-import org.posthouse.services.scanning.Quarantines;
+import org.posthouse.quarantine.Quarantines;
 import org.posthouse.smtp.BlockListHealth;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.wire.TrustedClock;

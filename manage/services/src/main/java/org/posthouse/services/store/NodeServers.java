@@ -16,8 +16,8 @@ import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.quarantine.learning.JunkMoves;
+import org.posthouse.quarantine.learning.SpamLearning;
 import org.posthouse.services.AgentCluster;
-import org.posthouse.services.scanning.SpamLearning;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.ServerMap;
 

@@ -3,6 +3,7 @@ package org.posthouse.agent.validation;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
 import java.util.Locale;
+import org.posthouse.support.MailCheck;
 
 /// A bounded and harmless test that a node makes of itself and its surroundings, to validate the cluster.
 public enum NodeTest {
@@ -22,7 +23,7 @@ public enum NodeTest {
     /// What the mail ports showed in their last TLS handshakes, and whether ACME works.
     CERTIFICATES(Duration.ofSeconds(5)),
     /// Has the content scanners scan some test messages, one of them of the largest size.
-    SCANNING(Duration.ofSeconds(60));
+    SCANNING(MailCheck.SCANNING_WITHIN);
 
     private final Duration most;
 

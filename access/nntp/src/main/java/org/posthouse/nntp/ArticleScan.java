@@ -1,4 +1,4 @@
-package org.posthouse.services.scanning;
+package org.posthouse.nntp;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -12,7 +12,6 @@ import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.mail.Headers;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
-import org.posthouse.nntp.NewsSite;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Finding;
 import org.posthouse.scan.Origin;
@@ -22,7 +21,7 @@ import org.posthouse.wire.TrustedClock;
 /// Scans a news article by the virtual server's settings. An article has no Junk folder, its body must not be changed,
 /// and a release from quarantine could not post it: so it is marked or refused.
 public record ArticleScan(ServerScanner scanner, MailStore store) {
-    /// As [NewsSite#scan].
+    /// Implements [NewsSite#scan].
     public NewsSite.Scanned scan(byte[] article, int length, NewsSite.Sender sender, List<String> groups)
             throws IOException {
         Epoch epoch = store.enter();

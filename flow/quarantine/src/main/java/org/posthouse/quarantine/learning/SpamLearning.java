@@ -1,49 +1,51 @@
-package org.posthouse.services.scanning;
+package org.posthouse.quarantine.learning;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.flow.Scanning;
+import org.posthouse.feature.Feature;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.jobs.JobRunner;
+import org.posthouse.jobs.Tick;
 import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.LinkCall;
+import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.quarantine.learning.Lessons;
-import org.posthouse.quarantine.learning.Teacher;
+import org.posthouse.mailstore.records.RecordKind;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.RspamdController;
-import org.posthouse.services.Repeating;
-import org.posthouse.wire.TrustedClock;
 
 /// Runs a [Teacher] for each Rspamd that this node would scan with as an owner, and expires lessons.
-public final class SpamLearning {
-    /// The request is ignored.
-    public static final JsonLinkCall<String, Status[]> STATUS =
-            new JsonLinkCall<>("lessons-status", String.class, Status[].class, Duration.ofSeconds(30));
+public final class SpamLearning implements Feature {
+    /// Asks a node how far its teachers have come. The request is ignored.
+    public static final LinkCall<String, Status[]> STATUS = LinkCall.json(
+                    "lessons-status", String.class, Status[].class)
+            .from(LinkServices::nodesAndOperators)
+            .mayRepeat();
 
     private static final Duration EXPIRE_EVERY = Duration.ofMinutes(5);
 
-    private final String node;
-    private final NodeAgent agent;
-    private final LessonService lessons;
+    private final LocalNode node;
+    private final LessonCalls lessons;
     private final Map<RspamdController, Teacher> teachers = new ConcurrentHashMap<>();
-    private final JobRunner runner = new JobRunner("lessons", Thread.ofVirtual().name("lessons")::start);
+    private final JobRunner runner;
 
-    /// See [Teacher.Progress].
+    /// One engine's [Teacher.Progress].
     public record Status(String node, String controller, int spam, int ham, int pending, int skipped, String problem) {}
 
-    public SpamLearning(String node, NodeAgent agent) {
+    public SpamLearning(LocalNode node) {
         this.node = node;
-        this.agent = agent;
-        this.lessons = new LessonService(agent);
+        this.lessons = new LessonCalls(node);
+        this.runner = node.background().lightJobRunner("lessons");
     }
 
     /// Whether any engine learns. Otherwise no lessons are recorded.
@@ -71,31 +73,33 @@ public final class SpamLearning {
                 });
     }
 
-    /// @param scratch for engines' temporary files
-    public void start(LinkServices services, Path scratch) {
-        lessons.register(services);
-        STATUS.register(services, LinkServices::nodesAndOperators, _ -> status());
-        EngineProbe.CALL.register(
-                services,
-                LinkServices::nodesAndFullOperators,
-                probe -> probe.run(new ScanChecks(node, agent.image(), scratch)));
-        Repeating.start("lessons", this::tick);
+    @Override
+    public List<RecordKind<?>> recordKinds() {
+        return List.of(Lessons.BY_BODY);
+    }
+
+    @Override
+    public List<Offer> calls() {
+        return Stream.concat(lessons.offers().stream(), Stream.of(STATUS.answeredBy((_, _) -> status())))
+                .toList();
+    }
+
+    @Override
+    public List<Tick> ticks() {
+        return List.of(new Tick("lessons", Duration.ofSeconds(2), this::tick));
     }
 
     private void tick() {
-        if (agent.closed()) {
-            return;
-        }
         currentTeachers().forEach((engine, teacher) -> runner.offer("teach " + engine.address(), teacher));
         for (String server : lessons.servers()) {
-            agent.ownedStore(server).ifPresent(store -> runner.offer("expire " + server, () -> expire(store)));
+            node.store(server).ifPresent(store -> runner.offer("expire " + server, () -> expire(store)));
         }
     }
 
     private Duration expire(MailStore store) {
-        int days = agent.image().settings().get(MailSettings.SCAN_LESSON_DAYS);
+        int days = node.image().settings().get(MailSettings.SCAN_LESSON_DAYS);
         try {
-            new Lessons(store).expire(TrustedClock.system().earliest().minus(Duration.ofDays(days)));
+            new Lessons(store).expire(node.clock().earliest().minus(Duration.ofDays(days)));
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.NOT_OPEN && e.kind() != StoreException.Kind.UNKNOWN) {
                 throw e;
@@ -105,10 +109,10 @@ public final class SpamLearning {
     }
 
     private Map<RspamdController, Teacher> currentTeachers() {
-        Set<RspamdController> wanted = controllers(agent.image(), node).collect(Collectors.toSet());
+        Set<RspamdController> wanted = controllers(node.image(), node.name()).collect(Collectors.toSet());
         teachers.keySet().retainAll(wanted);
-        wanted.forEach(
-                engine -> teachers.computeIfAbsent(engine, _ -> new Teacher(node, engine, lessons, System::nanoTime)));
+        wanted.forEach(engine -> teachers.computeIfAbsent(
+                engine, _ -> new Teacher(node.name(), engine, lessons, node.background()::nanos)));
         return teachers;
     }
 
@@ -118,7 +122,7 @@ public final class SpamLearning {
                     Teacher.Progress progress = each.getValue().progress();
                     Lessons.Count count = progress.count();
                     return new Status(
-                            node,
+                            node.name(),
                             each.getKey().address(),
                             count.spam(),
                             count.ham(),

@@ -1,10 +1,9 @@
-package org.posthouse.services.scanning;
+package org.posthouse.delivery.engines;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.posthouse.cluster.ResourceType;
 import org.posthouse.cluster.VirtualServer;
@@ -12,6 +11,7 @@ import org.posthouse.cluster.change.ScanCommand;
 import org.posthouse.cluster.flow.EngineHealth;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.jobs.Background;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,32 +21,36 @@ import org.slf4j.LoggerFactory;
 final class EngineResource implements ResourceType.Resource {
     private static final Logger LOG = LoggerFactory.getLogger(EngineResource.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
-    /// While its state stays the same: an engine may give another reason or version each time it is asked.
+    /// New details of an unchanged state are reported this often: an engine may give another reason or version each
+    /// time it is asked.
     private static final Duration DETAILS_EVERY = Duration.ofSeconds(30);
+
+    private static final Duration REPORT_WITHIN = Duration.ofSeconds(5);
 
     private final ServiceContext context;
     private final LocalNode node;
-    private final Path scratch;
     private final Consumer<EngineResource> closed;
-    private volatile Thread reporter; // null while offline
+
+    /// Is true while the current reporter runs. Each reporter has its own, so an old one ends by itself.
+    private AtomicBoolean reporting = new AtomicBoolean();
+
     private EngineRun run;
 
-    EngineResource(ServiceContext context, LocalNode node, Path scratch, Consumer<EngineResource> closed) {
+    EngineResource(ServiceContext context, LocalNode node, Consumer<EngineResource> closed) {
         this.context = context;
         this.node = node;
-        this.scratch = scratch;
         this.closed = closed;
     }
 
-    /// With the newest properties; empty while offline.
+    /// Returns the engine with its newest properties; empty while offline.
     synchronized Optional<EngineRun> run() {
         Optional<VirtualServer.Resource> wanted =
                 ContentScanners.engines(node.image(), context.virtualServer()).stream()
                         .filter(engine -> engine.made() == context.made())
                         .findFirst();
-        if (reporter != null && wanted.isPresent() && (run == null || !run.isOf(wanted.get()))) {
+        if (reporting.get() && wanted.isPresent() && (run == null || !run.isOf(wanted.get()))) {
             stop();
-            run = new EngineRun(wanted.get(), context.node(), scratch);
+            run = new EngineRun(wanted.get(), node);
         }
         return Optional.ofNullable(run);
     }
@@ -60,22 +64,32 @@ final class EngineResource implements ResourceType.Resource {
 
     @Override
     public synchronized void online() {
-        reporter =
-                Thread.ofVirtual().name("report-engine-" + context.resource()).unstarted(this::keepReporting);
-        reporter.start();
+        AtomicBoolean own = new AtomicBoolean(true);
+        reporting.set(false);
+        reporting = own;
+        node.background().start("report-engine-" + context.resource(), () -> {
+            try {
+                keepReporting(own);
+            } finally {
+                own.set(false);
+            }
+        });
     }
 
-    private void keepReporting() {
-        long detailsDue = System.nanoTime();
-        while (Thread.currentThread().equals(reporter)) {
+    private void keepReporting(AtomicBoolean wanted) {
+        Background background = node.background();
+        long detailsDue = background.nanos();
+        while (wanted.get()) {
             Optional<EngineRun> asked = run();
             Optional<EngineHealth> health =
-                    asked.map(it -> it.health(context.node(), node.image().settings()));
-            if (health.isPresent() && asked.equals(run()) && isNews(health.get(), System.nanoTime() - detailsDue > 0)) {
-                detailsDue = System.nanoTime() + DETAILS_EVERY.toNanos();
+                    asked.map(it -> it.health(node.image().settings()));
+            if (health.isPresent()
+                    && asked.equals(run())
+                    && isNews(health.get(), background.nanos() - detailsDue > 0)) {
+                detailsDue = background.nanos() + DETAILS_EVERY.toNanos();
                 try {
-                    var _ = node.imageAfter(
-                            new ScanCommand.ReportEngine(context.made(), health.get()), Duration.ofSeconds(5));
+                    var _ = node.imageAfter(new ScanCommand.ReportEngine(context.made(), health.get()), REPORT_WITHIN);
+
                 } catch (IOException e) {
                     LOG.info(
                             "Could not report to the cluster that {} is {} ({})",
@@ -84,7 +98,7 @@ final class EngineResource implements ResourceType.Resource {
                             e.getMessage());
                 }
             }
-            LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            background.sleep(LOOK_EVERY);
         }
     }
 
@@ -98,7 +112,7 @@ final class EngineResource implements ResourceType.Resource {
 
     @Override
     public synchronized void offline() {
-        reporter = null;
+        reporting.set(false);
         stop();
     }
 
@@ -109,7 +123,7 @@ final class EngineResource implements ResourceType.Resource {
 
     @Override
     public synchronized boolean looksAlive() {
-        return reporter != null && reporter.isAlive();
+        return reporting.get();
     }
 
     @Override

@@ -1,6 +1,5 @@
-package org.posthouse.services.scanning;
+package org.posthouse.delivery.engines;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,15 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.posthouse.agent.validation.NodeTest;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.flow.EngineHealth;
 import org.posthouse.cluster.flow.Scanning;
 import org.posthouse.delivery.scanning.ScanPolicies;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.Purpose;
 import org.posthouse.scan.WorstCase;
@@ -29,11 +29,11 @@ import org.posthouse.support.Rule.Outcome;
 /// A node's part of `validate` for content scanning. It tries the engines of every virtual server that it may own.
 ///
 /// @param image by the names that operators know
-public record ScanChecks(String node, ClusterImage image, Path scratch) {
-    private static final Duration ENGINE_MAX = NodeTest.SCANNING.most().minusSeconds(5);
+record ScanChecks(LocalNode node, ClusterImage image) {
+    private static final Duration ENGINE_MAX = MailCheck.SCANNING_WITHIN.minusSeconds(5);
     private static final List<String> CLOSED = List.of("refuse", "defer", "quarantine", "remove");
 
-    public List<MailCheck> run() {
+    List<MailCheck> run() {
         if (!Scanning.isUsed(image)) {
             return List.of();
         }
@@ -79,36 +79,39 @@ public record ScanChecks(String node, ClusterImage image, Path scratch) {
         return checks;
     }
 
-    /// Side by side; engines with the same properties are tried once.
+    /// Tries the engines side by side, and those with the same properties once.
     private List<MailCheck> engines() {
-        Map<Map<String, String>, CompletableFuture<List<MailCheck>>> trials = new HashMap<>();
-        Map<String, CompletableFuture<List<MailCheck>>> named = new TreeMap<>();
+        Map<Map<String, String>, Supplier<List<MailCheck>>> trials = new HashMap<>();
+        Map<String, Supplier<List<MailCheck>>> named = new TreeMap<>();
         for (VirtualServer server : image.virtualServers().values()) {
-            if (server.allows(node) && !image.nodes().get(node).witness()) {
+            if (server.allows(node.name()) && !image.nodes().get(node.name()).witness()) {
                 for (VirtualServer.Resource engine : Scanning.enginesOf(server)) {
                     named.put(
-                            server.name() + "/" + engine.name() + " on " + node,
+                            server.name() + "/" + engine.name() + " on " + node.name(),
                             trials.computeIfAbsent(engine.properties(), _ -> begin(engine)));
                 }
             }
         }
         List<MailCheck> checks = new ArrayList<>();
         named.forEach((name, trial) ->
-                trial.join().forEach(one -> checks.add(new MailCheck(one.topic(), name, one.outcome(), one.text()))));
+                trial.get().forEach(one -> checks.add(new MailCheck(one.topic(), name, one.outcome(), one.text()))));
         return checks;
     }
 
-    CompletableFuture<List<MailCheck>> begin(VirtualServer.Resource engine) {
-        return CompletableFuture.supplyAsync(() -> trial(engine), Thread::startVirtualThread)
-                .completeOnTimeout(
-                        List.of(new MailCheck(Topic.SCAN_ENGINE, "", Outcome.UNKNOWN, "it took too long")),
-                        ENGINE_MAX.toSeconds(),
-                        TimeUnit.SECONDS);
+    /// Starts a trial, and returns what waits for its findings.
+    Supplier<List<MailCheck>> begin(VirtualServer.Resource engine) {
+        Background background = node.background();
+        long begun = background.nanos();
+        var trial = CompletableFuture.supplyAsync(() -> trial(engine), background.threads("check-engine"));
+        return () -> {
+            background.await(trial, ENGINE_MAX.minusNanos(background.nanos() - begun));
+            return trial.getNow(List.of(new MailCheck(Topic.SCAN_ENGINE, "", Outcome.UNKNOWN, "it took too long")));
+        };
     }
 
     private List<MailCheck> trial(VirtualServer.Resource resource) {
-        try (EngineRun run = new EngineRun(resource, node, scratch)) {
-            EngineHealth health = run.health(node, image.settings());
+        try (EngineRun run = new EngineRun(resource, node)) {
+            EngineHealth health = run.health(image.settings());
             List<MailCheck> checks = new ArrayList<>(
                     List.of(check(Topic.SCAN_ENGINE, "", health.state().scans(), health.reason())));
             if (health.state().scans() && run.engine().settings().purpose() == Purpose.VIRUS) {

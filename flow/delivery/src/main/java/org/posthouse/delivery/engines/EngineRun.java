@@ -1,4 +1,4 @@
-package org.posthouse.services.scanning;
+package org.posthouse.delivery.engines;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +12,7 @@ import org.posthouse.cluster.MailSettings;
 import org.posthouse.cluster.Programs;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.flow.EngineHealth;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.resources.ProgramAccount;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Deadline;
@@ -21,28 +22,30 @@ import org.posthouse.scan.Origin;
 import org.posthouse.scan.ScanReport;
 import org.posthouse.scan.Signatures;
 import org.posthouse.scan.WatchedEngine;
-import org.posthouse.wire.TrustedClock;
 
 /// One engine with one set of properties on this node, from its first trial until it is stopped.
 final class EngineRun implements AutoCloseable {
-    /// So long mail waits for the first trial, as after a failover; then the engine counts as down.
+    /// Mail waits this long for the first trial, as after a failover; then the engine counts as down.
     private static final Duration TRIAL_WAIT = Duration.ofSeconds(15);
 
     private final VirtualServer.Resource resource;
     private final CompletableFuture<WatchedEngine> tried;
-    private final CompletableFuture<WatchedEngine> awaited;
+    private final LocalNode node;
+    private final long begunNanos;
 
-    /// Returns at once.
-    EngineRun(VirtualServer.Resource resource, String node, Path scratch) {
+    /// Starts the first trial, and returns at once.
+    EngineRun(VirtualServer.Resource resource, LocalNode node) {
         this.resource = resource;
+        this.node = node;
+        begunNanos = node.background().nanos();
         tried = CompletableFuture.supplyAsync(
                 () -> {
-                    WatchedEngine engine = create(resource, node, scratch);
-                    var _ = engine.start(_ -> {});
+                    WatchedEngine engine =
+                            create(resource, node.name(), node.folder().resolve("spool"));
+                    var _ = engine.start(node.background(), _ -> {});
                     return engine;
                 },
-                Thread::startVirtualThread);
-        awaited = tried.copy().completeOnTimeout(offline(resource), TRIAL_WAIT.toSeconds(), TimeUnit.SECONDS);
+                node.background().threads("try-engine-" + resource.name()));
     }
 
     private static WatchedEngine create(VirtualServer.Resource resource, String node, Path scratch) {
@@ -87,21 +90,28 @@ final class EngineRun implements AutoCloseable {
         return resource.name().equals(wanted.name()) && resource.properties().equals(wanted.properties());
     }
 
-    /// May wait for the first trial.
+    /// Returns the engine, and may wait for its first trial.
     WatchedEngine engine() {
-        return tried.getNow(awaited.join());
+        return awaitTrial() ? tried.join() : offline(resource);
     }
 
-    /// The same.
-    EngineHealth health(String node, ClusterSettings settings) {
-        var _ = awaited.join();
+    private boolean awaitTrial() {
         if (!tried.isDone()) {
-            return new EngineHealth(node, EngineHealth.State.STARTING, "its self-test has not finished", "", 0);
+            node.background()
+                    .await(tried, TRIAL_WAIT.minusNanos(node.background().nanos() - begunNanos));
+        }
+        return tried.isDone();
+    }
+
+    /// Returns the engine's health, and may wait for its first trial.
+    EngineHealth health(ClusterSettings settings) {
+        if (!awaitTrial()) {
+            return new EngineHealth(node.name(), EngineHealth.State.STARTING, "its self-test has not finished", "", 0);
         }
         WatchedEngine.Status status = engine().status();
         long built = status.signatures().builtMillis();
         int hours = settings.get(MailSettings.SCAN_SIGNATURE_AGE_MAX);
-        boolean old = built > 0 && hours > 0 && TrustedClock.system().millis() - built > TimeUnit.HOURS.toMillis(hours);
+        boolean old = built > 0 && hours > 0 && node.clock().millis() - built > TimeUnit.HOURS.toMillis(hours);
         EngineHealth.State state =
                 switch (status.state()) {
                     case UP -> old ? EngineHealth.State.OUTDATED : EngineHealth.State.IN_SERVICE;
@@ -111,7 +121,7 @@ final class EngineRun implements AutoCloseable {
         String reason = state == EngineHealth.State.OUTDATED
                 ? "its signatures are from " + Instant.ofEpochMilli(built)
                 : status.reason();
-        return new EngineHealth(node, state, reason, status.signatures().version(), 0);
+        return new EngineHealth(node.name(), state, reason, status.signatures().version(), 0);
     }
 
     @Override

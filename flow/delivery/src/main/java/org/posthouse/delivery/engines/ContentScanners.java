@@ -1,8 +1,7 @@
-package org.posthouse.services.scanning;
+package org.posthouse.delivery.engines;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,21 +14,25 @@ import org.posthouse.cluster.ResourceTypeFacts;
 import org.posthouse.cluster.Setting;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.flow.Scanning;
+import org.posthouse.delivery.IncidentSink;
 import org.posthouse.delivery.SpoolSpace;
 import org.posthouse.delivery.scanning.ScanPolicies;
 import org.posthouse.delivery.scanning.ServerScanner;
+import org.posthouse.feature.Feature;
 import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.ServiceContext;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
-import org.posthouse.quarantine.Quarantine;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.Scanner;
 import org.posthouse.scan.WatchedEngine;
+import org.posthouse.support.MailCheck;
 
 /// The resource type `content-scanner`, and what each virtual server scans with on this node. The image says which
 /// engines there are, not what happens to be online, so there is no moment in which mail passes without one.
-public final class ContentScanners implements ResourceType<ServiceContext> {
+public final class ContentScanners implements Feature, ResourceType<ServiceContext> {
     static final ResourceTypeFacts FACTS = ResourceTypeFacts.of(
             Scanning.TYPE,
             "An engine that scans mail before it is accepted: for viruses, for spam, or by local rules.",
@@ -38,19 +41,36 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
             Engines.PROPERTIES.stream().map(Setting::live).toList());
 
     private final LocalNode node;
-    private final Function<MailStore, Quarantine> quarantines;
+    private final Function<MailStore, IncidentSink> quarantines;
     private final SpoolSpace spools;
-    private final Path scratch;
     private final Map<Long, EngineResource> opened = new ConcurrentHashMap<>();
-    private final Map<Quarantine, Scanner> scanners = new ConcurrentHashMap<>();
+    private final Map<IncidentSink, Scanner> scanners = new ConcurrentHashMap<>();
 
-    /// @param scratch for engines' temporary files
-    public ContentScanners(
-            LocalNode node, Function<MailStore, Quarantine> quarantines, SpoolSpace spools, Path scratch) {
+    public ContentScanners(LocalNode node, Function<MailStore, IncidentSink> quarantines, SpoolSpace spools) {
         this.node = node;
         this.quarantines = quarantines;
         this.spools = spools;
-        this.scratch = scratch;
+    }
+
+    @Override
+    public List<Offer> calls() {
+        return List.of(
+                EngineProbe.CALL.answeredBy((_, probe) -> probe.run(new ScanChecks(node, node.image()))),
+                Offer.streams(
+                        ScanFileService.KIND,
+                        LinkServices::nodesAndFullOperators,
+                        new ScanFileService(
+                                name -> node.store(name).flatMap(store -> of(name, store)), node.random())));
+    }
+
+    @Override
+    public List<ResourceType<ServiceContext>> resourceTypes() {
+        return List.of(this);
+    }
+
+    /// Runs this node's part of `validate`.
+    public List<MailCheck> validate() {
+        return new ScanChecks(node, node.image().named()).run();
     }
 
     @Override
@@ -60,8 +80,7 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
 
     @Override
     public ResourceType.Resource open(ServiceContext context) {
-        EngineResource resource =
-                new EngineResource(context, node, scratch, closed -> opened.remove(context.made(), closed));
+        EngineResource resource = new EngineResource(context, node, closed -> opened.remove(context.made(), closed));
         opened.put(context.made(), resource);
         return resource;
     }
@@ -71,7 +90,7 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
         return server == null ? List.of() : Scanning.enginesOf(server);
     }
 
-    /// Empty for a virtual server without engines. May wait for an engine's first trial.
+    /// Returns empty for a virtual server without engines. It may wait for an engine's first trial.
     ///
     /// @throws StoreException `NOT_OPEN` while the node is starting, and cannot tell
     public Optional<ServerScanner> of(String virtualServer, MailStore store) {
@@ -79,16 +98,16 @@ public final class ContentScanners implements ResourceType<ServiceContext> {
                 .filter(scanner -> !scanner.engines().isEmpty());
     }
 
-    /// Also without engines: a retry must end as its first attempt did.
+    /// Returns a scanner even without engines, since a retry must end as its first attempt did.
     public ServerScanner forDelivery(String virtualServer, MailStore store) {
         ClusterImage image = node.image();
         if (!image.created()) {
             throw new StoreException(StoreException.Kind.NOT_OPEN, "the node is still starting");
         }
         List<VirtualServer.Resource> engines = engines(image, virtualServer);
-        Quarantine quarantine = quarantines.apply(store);
+        IncidentSink quarantine = quarantines.apply(store);
         return new ServerScanner(
-                scanners.computeIfAbsent(quarantine, _ -> new Scanner(quarantine.verdicts())),
+                scanners.computeIfAbsent(quarantine, _ -> new Scanner(quarantine.verdicts(), node.background())),
                 engines.stream().map(this::engine).toList(),
                 engines.stream().map(ContentScanners::fingerprint).toList(),
                 new ScanPolicies(image),

@@ -1,4 +1,4 @@
-package org.posthouse.services.scanning;
+package org.posthouse.delivery.engines;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +12,8 @@ import org.posthouse.cluster.ResourcePolicy;
 import org.posthouse.cluster.ResourceState;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.flow.Scanning;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.call.LinkCall;
 import org.posthouse.scan.Engines;
 import org.posthouse.scan.PackagedEngine;
 import org.posthouse.scan.RspamdController;
@@ -23,14 +25,17 @@ import org.posthouse.wire.LogText;
 ///
 /// @param controller `""` for the default
 public record EngineProbe(PackagedEngine engine, String address, String controller) {
-    public static final JsonLinkCall<EngineProbe, Result> CALL =
-            new JsonLinkCall<>("engine-probe", EngineProbe.class, Result.class, Duration.ofMinutes(3));
+    public static final LinkCall<EngineProbe, Result> CALL = LinkCall.json(
+                    "engine-probe", EngineProbe.class, Result.class)
+            .from(LinkServices::nodesAndFullOperators)
+            .mayRepeat()
+            .within(Duration.ofMinutes(3));
 
     /// @param found whether it has passed its trial
     /// @param problems why not, or else what its configuration lacks
     public record Result(String node, String engine, boolean found, List<String> problems) {}
 
-    /// Of a resource for this engine.
+    /// Returns the properties of a resource for this engine.
     public SortedMap<String, String> properties() {
         SortedMap<String, String> properties = new TreeMap<>(
                 Map.of("engine", engine.engine, "address", address, "controller", controller, Scanning.INHERIT, "yes"));
@@ -38,7 +43,7 @@ public record EngineProbe(PackagedEngine engine, String address, String controll
         return properties;
     }
 
-    Result run(ScanChecks node) {
+    Result run(ScanChecks here) {
         var resource = new VirtualServer.Resource(
                 engine.resource,
                 Scanning.TYPE,
@@ -50,7 +55,7 @@ public record EngineProbe(PackagedEngine engine, String address, String controll
                 ResourceState.OFFLINE,
                 List.of(),
                 0);
-        List<MailCheck> checks = node.begin(resource).join();
+        List<MailCheck> checks = here.begin(resource).get();
         boolean found = checks.getFirst().outcome() == Outcome.KEPT;
         List<String> problems = checks.stream()
                 .filter(check -> !found || check.outcome() == Outcome.BROKEN)
@@ -58,7 +63,7 @@ public record EngineProbe(PackagedEngine engine, String address, String controll
                 .collect(Collectors.toCollection(ArrayList::new));
         if (found && engine == PackagedEngine.RSPAMD && !controller.equals("off")) {
             try {
-                RspamdController.of(Engines.onNode(properties(), node.node()))
+                RspamdController.of(Engines.onNode(properties(), here.node().name()))
                         .orElseThrow(() -> new IOException("its controller's address is not set"))
                         .weakness()
                         .ifPresent(problems::add);
@@ -67,7 +72,7 @@ public record EngineProbe(PackagedEngine engine, String address, String controll
             }
         }
         return new Result(
-                node.node(),
+                here.node().name(),
                 engine.engine,
                 found,
                 problems.stream().map(LogText::escaped).toList());

@@ -1,12 +1,6 @@
-package org.posthouse.services.scanning;
+package org.posthouse.quarantine;
 
 import java.util.List;
-import org.posthouse.quarantine.Listed;
-import org.posthouse.quarantine.QuarantineControl;
-import org.posthouse.quarantine.QuarantineFilter;
-import org.posthouse.quarantine.QuarantineReport;
-import org.posthouse.quarantine.Recall;
-import org.posthouse.quarantine.StoreScans;
 
 /// What can be asked of the quarantine of a virtual server, and by whom; `R` is the answer. The names of the records
 /// and of their fields go over links, and must stay.
@@ -17,6 +11,16 @@ public sealed interface QuarantineRequest<R> {
     /// Whether restricted operators are refused: it reads mail, takes it away, or lets a virus out.
     default boolean privileged() {
         return false;
+    }
+
+    /// Whether the request may be made again after an attempt whose outcome is unknown. A change that answers with a
+    /// count may not: the repeat would leave out what the first attempt did.
+    default boolean repeatable() {
+        return switch (this) {
+            case Messages _, Incidents _, Report _, Read _, StartScan _, Scans _, UserRelease _ -> true;
+            case TakeBack recall -> recall.id.isEmpty();
+            case Release _, Delete _ -> false;
+        };
     }
 
     record Messages(QuarantineFilter which, boolean released, int max) implements QuarantineRequest<Listed[]> {
@@ -101,7 +105,7 @@ public sealed interface QuarantineRequest<R> {
         }
     }
 
-    /// From the node that has a user's reply to a digest.
+    /// Comes from the node that has a user's reply to a digest. The answer counts what was released now or before.
     record UserRelease(String user, List<Long> numbers, String replyId) implements QuarantineRequest<Integer> {
         @Override
         public Integer on(QuarantineControl control, String by) {

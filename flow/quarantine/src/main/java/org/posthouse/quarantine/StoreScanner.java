@@ -1,4 +1,4 @@
-package org.posthouse.services.scanning;
+package org.posthouse.quarantine;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.scanning.ServerScanner;
-import org.posthouse.quarantine.VirusScanner;
 import org.posthouse.scan.Bias;
 import org.posthouse.scan.Body;
 import org.posthouse.scan.Origin;

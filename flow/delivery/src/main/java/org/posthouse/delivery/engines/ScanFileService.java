@@ -1,4 +1,4 @@
-package org.posthouse.services.scanning;
+package org.posthouse.delivery.engines;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.posthouse.delivery.Incident;
 import org.posthouse.delivery.Spool;
-import org.posthouse.delivery.intake.DeliverService;
 import org.posthouse.delivery.scanning.ScanPolicies;
 import org.posthouse.delivery.scanning.ServerScanner;
 import org.posthouse.link.Link;
@@ -21,15 +20,16 @@ import org.posthouse.scan.Body;
 import org.posthouse.scan.Opinion;
 import org.posthouse.scan.Origin;
 import org.posthouse.scan.Verdict;
-import org.posthouse.services.text.Reports;
+import org.posthouse.wire.JsonMappers;
 
 /// Has a virtual server's engines scan a message for an operator. Nothing is delivered, and no incident recorded.
 ///
 /// Stream `scan-file`: the message, as long as the field `length` says; back comes a [Result] in JSON.
 ///
-/// @param served by virtual server
-public record ScanFileService(Function<String, Optional<DeliverService.Served>> served) implements LinkService {
-    public static final String KIND = "scan-file";
+/// @param scanners returns empty for a virtual server that has no engines, or that this node does not own
+public record ScanFileService(Function<String, Optional<ServerScanner>> scanners, RandomGenerator random)
+        implements LinkService {
+    static final String KIND = "scan-file";
 
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final int BLOCK_BYTES = 32 << 10;
@@ -59,19 +59,17 @@ public record ScanFileService(Function<String, Optional<DeliverService.Served>> 
             stream.output().write(message);
             stream.output().flush();
             stream.finish();
-            return Reports.JSON.readValue(stream.input().readAllBytes(), Result.class);
+            return JsonMappers.DATA.readValue(stream.input().readAllBytes(), Result.class);
         }
     }
 
     @Override
     public void stream(Link from, LinkStream stream) throws IOException {
         Opening head = stream.opening();
-        ServerScanner scanner = served.apply(head.field("virtual-server"))
-                .flatMap(server -> server.scanner().get())
-                .filter(found -> !found.engines().isEmpty())
+        ServerScanner scanner = scanners.apply(head.field("virtual-server"))
                 .orElseThrow(() -> new IOException("the virtual server is not accepting mail on this node; try again"));
         stream.readTimeout(DEADLINE);
-        try (Spool spool = scanner.spools().spool(UUID.randomUUID().toString())) {
+        try (Spool spool = scanner.spools().spool("scan-file-" + Long.toHexString(random.nextLong()))) {
             byte[] block = new byte[BLOCK_BYTES];
             for (int count; (count = stream.input().read(block)) >= 0; ) {
                 spool.write(block, 0, count);
@@ -83,7 +81,7 @@ public record ScanFileService(Function<String, Optional<DeliverService.Served>> 
                     .under(scanner.policies()
                             .of(Incident.Source.valueOf(head.field("direction")), head.field("recipient")));
             stream.output()
-                    .write(Reports.JSON.writeValueAsBytes(new Result(
+                    .write(JsonMappers.DATA.writeValueAsBytes(new Result(
                             verdict.clean(),
                             ScanPolicies.word(verdict.action()),
                             verdict.reason(),

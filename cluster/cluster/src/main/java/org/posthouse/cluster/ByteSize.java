@@ -1,4 +1,4 @@
-package org.posthouse.services.text;
+package org.posthouse.cluster;
 
 import java.math.BigDecimal;
 import java.util.Locale;
