@@ -4,6 +4,9 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>migration</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>managesieve</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>calendars</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>delivery</artifactId></dependency>

@@ -4,6 +4,7 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>agent</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>

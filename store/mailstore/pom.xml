@@ -5,6 +5,8 @@
   <artifactId>mailstore</artifactId>
   <dependencies>
     <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId></dependency>

@@ -4,10 +4,18 @@
   <parent><groupId>org.posthouse</groupId><artifactId>posthouse</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>sharing</artifactId>
   <dependencies>
+    <dependency><groupId>org.posthouse</groupId><artifactId>folders</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>jobs</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>cluster</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>calls</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>feature</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mail</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>link</artifactId></dependency>
     <dependency><groupId>org.posthouse</groupId><artifactId>mailstore</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.posthouse</groupId><artifactId>replication</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

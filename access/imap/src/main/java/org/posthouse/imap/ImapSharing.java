@@ -12,11 +12,12 @@ import org.posthouse.feature.ServiceContext;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.sharing.ClusterStores;
 import org.posthouse.sharing.HomeServer;
+import org.posthouse.sharing.ServerMap;
 
 /// Connects the IMAP of this node's virtual servers with the other servers, in both directions.
 final class ImapSharing {
     static final Setting<String> ADMINISTRATORS = Setting.ofResource(
-                    "shared-administrators",
+                    ServerMap.SHARED_ADMINISTRATORS,
                     "addresses, with commas between, of users who make and administer the mailboxes under Shared/",
                     "",
                     "|[^\\s,]+@[^\\s,]+(,[^\\s,]+@[^\\s,]+)*")

@@ -18,7 +18,6 @@ import org.posthouse.feature.ServiceContext;
 import org.posthouse.fulltext.FullText;
 import org.posthouse.link.call.Offer;
 import org.posthouse.login.AccessFile;
-import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.SessionType;
 import org.posthouse.sharing.ClusterStores;
@@ -94,11 +93,6 @@ public final class ImapType extends SessionType {
         return resource;
     }
 
-    /// Returns the mail of a virtual server whose IMAP is online here.
-    public Optional<MailStore> mailboxes(String virtualServer) {
-        return opened(virtualServer).filter(ImapResource::looksAlive).map(resource -> resource.context.store());
-    }
-
     /// Returns the text index of a virtual server.
     public Optional<FullText> texts(String virtualServer) {
         return opened(virtualServer).map(resource -> resource.texts);
@@ -120,7 +114,8 @@ public final class ImapType extends SessionType {
                 folder,
                 context.store(),
                 node.background(),
-                () -> !context.get(FULL_TEXT) || (mailboxes(name).isEmpty() && replicaRemoved(name)));
+                () -> !context.get(FULL_TEXT)
+                        || (opened(name).filter(ImapResource::looksAlive).isEmpty() && replicaRemoved(name)));
     }
 
     private boolean replicaRemoved(String name) {

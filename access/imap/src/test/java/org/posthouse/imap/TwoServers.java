@@ -16,7 +16,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StoreException;
@@ -27,7 +26,7 @@ import org.posthouse.testkit.Wait;
 
 /// Two virtual servers that share across their border. Users whose name has `bob`, `carol` or `other` in it are on vs2,
 /// all others on vs1. One port serves both, as a front end does.
-final class TwoServers implements ServerMap, AutoCloseable {
+final class TwoServers extends ServerMap implements AutoCloseable {
     final ClusterStores stores = new ClusterStores(this);
     final TestServer first = new TestServer(new HomeServer(stores, "vs1"));
     final TestServer second = new TestServer(new HomeServer(stores, "vs2"));
@@ -40,6 +39,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
     private final ServerSocket door;
 
     TwoServers() {
+        super(new BareImapNode(), store -> store);
         try {
             door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
@@ -87,11 +87,6 @@ final class TwoServers implements ServerMap, AutoCloseable {
         lookupsOfSecond.addAndGet(server.equals("vs2") ? 1 : 0);
         return Optional.<MailStore>of((server.equals("vs1") ? first : second).store())
                 .filter(_ -> !down.contains(server));
-    }
-
-    @Override
-    public Optional<Link> owner(String server) {
-        return Optional.empty();
     }
 
     @Override

@@ -23,7 +23,6 @@ import org.posthouse.jmap.index.EmailIndexes;
 import org.posthouse.jmap.sending.Sending;
 import org.posthouse.jmap.server.JmapMethods;
 import org.posthouse.jmap.server.Writing;
-import org.posthouse.link.Link;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.ForwardingStore;
@@ -34,7 +33,7 @@ import org.posthouse.sharing.HomeServer;
 import org.posthouse.sharing.ServerMap;
 
 /// JMAP on two virtual servers, 0 and 1, whose messages to each other can fail.
-final class TwoServers implements ServerMap, AutoCloseable {
+final class TwoServers extends ServerMap implements AutoCloseable {
     /// The last stays empty.
     private static final List<JmapFixture> FIXTURES = List.of(new JmapFixture(), new JmapFixture(), new JmapFixture());
 
@@ -52,6 +51,7 @@ final class TwoServers implements ServerMap, AutoCloseable {
     private volatile ClusterStores stores;
 
     TwoServers() {
+        super(new BareJmapNode(), store -> store);
         connect();
     }
 
@@ -141,11 +141,6 @@ final class TwoServers implements ServerMap, AutoCloseable {
     public Optional<MailStore> owned(String name) {
         return Optional.of(FIXTURES.get(spare.contains(name) ? 2 : name.equals("vs1") ? 1 : 0)
                 .store());
-    }
-
-    @Override
-    public Optional<Link> owner(String server) {
-        return Optional.empty();
     }
 
     @Override

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.folders.FolderChanges;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.PublicFolder;
-import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.session.ScriptedSession;
 import org.posthouse.sharing.ClusterStores;
@@ -28,7 +27,7 @@ import org.posthouse.testkit.NntpClient;
 import org.posthouse.testkit.Wait;
 
 /// Anna is on vs1, and uses newsgroups of vs2.
-class OtherServersTest implements ServerMap {
+class OtherServersTest extends ServerMap {
     private final ClusterStores stores = new ClusterStores(this);
     private final Set<String> down = ConcurrentHashMap.newKeySet();
     private volatile boolean grantsReachCluster = true;
@@ -38,6 +37,10 @@ class OtherServersTest implements ServerMap {
     private NntpClient anna;
     private PublicFolder near;
     private PublicFolder far;
+
+    OtherServersTest() {
+        super(new BareNewsNode(), store -> store);
+    }
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
@@ -129,11 +132,6 @@ class OtherServersTest implements ServerMap {
     public Optional<MailStore> owned(String server) {
         return Optional.<MailStore>of((server.equals("vs1") ? first : second).store)
                 .filter(_ -> !down.contains(server));
-    }
-
-    @Override
-    public Optional<Link> owner(String server) {
-        return Optional.empty();
     }
 
     @Override

@@ -39,6 +39,7 @@ import org.posthouse.delivery.UserUpkeep;
 import org.posthouse.delivery.engines.ContentScanners;
 import org.posthouse.delivery.intake.DeliverService;
 import org.posthouse.delivery.intake.DeliverySteps;
+import org.posthouse.delivery.rules.ScriptCalls;
 import org.posthouse.delivery.rules.SieveRules;
 import org.posthouse.delivery.rules.VacationReplies;
 import org.posthouse.delivery.scanning.ServerScanner;
@@ -73,6 +74,9 @@ import org.posthouse.login.LoginSuccess;
 import org.posthouse.login.LoginThrottle;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.managesieve.ManageSieveType;
+import org.posthouse.migration.ImportCalls;
+import org.posthouse.migration.NodeImports;
+import org.posthouse.migration.OldServers;
 import org.posthouse.migration.RemoteLogins;
 import org.posthouse.pop3.Pop3Type;
 import org.posthouse.quarantine.Quarantines;
@@ -110,20 +114,17 @@ import org.posthouse.services.protocol.TransportType;
 import org.posthouse.services.protocol.WarmUp;
 import org.posthouse.services.protocol.WebSending;
 import org.posthouse.services.protocol.WebType;
-import org.posthouse.services.store.FolderService;
 import org.posthouse.services.store.NodeBackups;
-import org.posthouse.services.store.NodeImports;
-import org.posthouse.services.store.NodeMoves;
-import org.posthouse.services.store.NodeServers;
-import org.posthouse.services.store.OldServers;
-import org.posthouse.services.store.ScriptService;
-import org.posthouse.services.store.UidlService;
 import org.posthouse.session.ClientAccess;
 import org.posthouse.session.CurrentOffer;
 import org.posthouse.session.MailboxLogin;
 import org.posthouse.session.SessionServer;
 import org.posthouse.session.SessionType;
 import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.FolderCalls;
+import org.posthouse.sharing.MailTransfers;
+import org.posthouse.sharing.ServerMap;
+import org.posthouse.sharing.moves.NodeMoves;
 import org.posthouse.smtp.IncomingChecks;
 import org.posthouse.smtp.IncomingService;
 import org.posthouse.smtp.SmtpType;
@@ -182,7 +183,8 @@ public final class NodeProcess {
                 new ClusterOutgoing(node, name -> transports.join().serves(name)),
                 () -> features.ofType(DeliveryFeature.class));
         this.clock = new ClockKeeper(TrustedClock.system(), setup.folder());
-        this.stores = new ClusterStores(new NodeServers(setup.name(), cluster));
+        this.stores = features.add(new ClusterStores(
+                new ServerMap(node, store -> new JunkMoves(store, () -> SpamLearning.enabled(image())))));
     }
 
     /// Runs until the process is told to end.
@@ -247,7 +249,12 @@ public final class NodeProcess {
         OutgoingWay way = new OutgoingWay(setup, this::image, secrets);
         PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
         NodeProviders providers = features.add(new NodeProviders(node, secrets, hashes, KeyFileTokens.of(access, own)));
-        NodeImports imports = new NodeImports(agent, secrets, hashes);
+        NodeImports imports = features.add(new NodeImports(node, secrets, hashes, this::hasSessions));
+        features.add(new ImportCalls(node));
+        features.add(new MailTransfers(node));
+        features.add(new NodeMoves(node));
+        features.add(new FolderCalls(node, stores));
+        features.add(new ScriptCalls(node));
         Directory directory = directory(hashes, providers, imports.logins(), redirects(secrets, way, egress));
         IncomingService incoming =
                 new IncomingService(new NodeIncoming(setup.trial(), cluster, transports), TrustedClock.system());
@@ -293,8 +300,7 @@ public final class NodeProcess {
         Audit audit = AuditService.start(own, started, services);
         started.beforeLeaving(transport::beforeMove);
         startOperatorServices(services, started);
-        imports.start(services, () -> Stream.concat(imap.sessions(), pop3.sessions()));
-        new NodeBackups(setup.name(), started, secrets, keys).start(services, own);
+        new NodeBackups(node, started, secrets, keys).start(services, own);
         started.testScanningBy(scanners::validate);
         new ProbeService(setup, started, listen(), way, egress.dialer(), signing::of).register(services);
         certificates = new NodeCertificates(setup, started, secrets, way, egress.dialer(), shown);
@@ -357,10 +363,6 @@ public final class NodeProcess {
 
     private void startOperatorServices(LinkServices services, NodeAgent started) throws IOException {
         services.register(UpgradeService.KIND, LinkServices::operators, new UpgradeService(setup.folder(), started));
-        NodeServers.start(stores, started, services);
-        services.register(FolderService.KIND, LinkServices::nodesAndOperators, new FolderService(started, stores));
-        services.register(ScriptService.KIND, LinkServices::nodesAndFullOperators, new ScriptService(started));
-        new NodeMoves(started).start(services);
     }
 
     private void serveHttp(LinkServices services, PeerIdentity identity, WebType web, NodeAccess access)
@@ -402,6 +404,11 @@ public final class NodeProcess {
                 redirects);
     }
 
+    private boolean hasSessions(String user) {
+        return Stream.concat(imap.sessions(), pop3.sessions())
+                .anyMatch(session -> session.user().equals(user));
+    }
+
     private String listen() {
         return outside.map(Outside::listen).orElse(setup.address());
     }
@@ -410,7 +417,8 @@ public final class NodeProcess {
         OldServers old = new OldServers(
                 address -> Probe.unknown(egress.dialer(), way.get(), setup.name(), address),
                 OldServers.PATIENCE,
-                TrustedClock.system());
+                node.clock(),
+                node.background());
         return new Redirects(this::image, this::newestDirectory, secrets::srsKey, TrustedClock.system(), old::lack);
     }
 
@@ -481,8 +489,6 @@ public final class NodeProcess {
                 LinkServices::nodesAndOperators,
                 new SessionsService(setup.name(), () -> sessions()));
         services.register(SameMachine.KIND, LinkServices::nodesAndFrontEnds, SameMachine.service());
-
-        services.register(UidlService.KIND, LinkServices::nodesAndFullOperators, new UidlService(imap::mailboxes));
     }
 
     /// Nodes of an earlier release would take a renewed certificate for another one, and refuse the one before.

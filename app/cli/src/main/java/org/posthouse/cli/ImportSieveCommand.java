@@ -6,14 +6,14 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.migration.ImportCalls;
 import org.posthouse.migration.OldScripts;
 import org.posthouse.migration.ScriptImport;
 import org.posthouse.migration.files.ScriptFiles;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.store.ScriptImportService;
-import org.posthouse.services.store.TransferService;
+import org.posthouse.operations.client.TransferClient;
 import org.posthouse.wire.LogText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,8 +50,8 @@ final class ImportSieveCommand extends LocalCommand implements Callable<Integer>
             ClusterImage image = control.image();
             Failures.requireLevel(image, ClusterImage.RULES_LEVEL, "Sieve");
             var user = Accounts.existing(image, Accounts.address(control, address));
-            report = ScriptImportService.ask(
-                    control.own(TransferService.node(image, user.virtualServer())), user.address(), scripts, dryRun);
+            report = TransferClient.calls(control)
+                    .call(ImportCalls.SCRIPTS, new ImportCalls.Scripts(user.address(), scripts, dryRun));
         }
         PrintWriter out = commandLine().getOut();
         if (json.wanted()) {

@@ -10,6 +10,7 @@ import org.posthouse.calendars.files.ItemImport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.migration.ImportCalls;
 import org.posthouse.migration.files.FileReport;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
@@ -76,7 +77,12 @@ abstract class MailFilesCommand extends LocalCommand implements Callable<Integer
             } catch (IllegalArgumentException e) {
                 throw new IOException(e.getMessage(), e);
             }
-            report = copy(image, user, mail(control, image, user), TransferClient.calendars(control, user), this::tell);
+            report = copy(
+                    image,
+                    user,
+                    mail(control, image, user),
+                    ImportCalls.calendars(TransferClient.calls(control), user),
+                    this::tell);
         }
         PrintWriter out = commandLine().getOut();
         if (json.wanted()) {

@@ -23,10 +23,10 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.operations.client.ClusterControl;
+import org.posthouse.operations.client.TransferClient;
 import org.posthouse.services.flow.OutgoingWay;
 import org.posthouse.services.machine.ClusterFolder;
 import org.posthouse.services.machine.SampleCluster;
-import org.posthouse.services.store.TransferService;
 import org.posthouse.testkit.ChatService;
 import org.posthouse.testkit.FreePorts;
 import org.posthouse.testkit.ScriptedServer;
@@ -57,7 +57,7 @@ class MonitoringTest {
                 folder.resolve("data"), new SampleCluster("sample", UUID.randomUUID(), 0, port, 1, 1, 1, 1, List.of()));
         HttpServer hook = webhook();
         try (ScriptedServer relay = new ScriptedServer("127.0.0.1", 0, null, (_, _) -> null);
-                NodeAgent node = withoutRounds(cluster);
+                NodeAgent _ = withoutRounds(cluster);
                 ClusterControl control = ClusterControl.open(cluster)) {
             control.awaitReport(Wait.PATIENCE);
             Typed.noteProcess(cluster);
@@ -70,8 +70,8 @@ class MonitoringTest {
             posthouse("settings set client-host Imap.Example.org.").done();
             assertThat(ClientSettings.of(control.image(), control.status(), ANN).host())
                     .isEqualTo("imap.example.org");
-            undelete(
-                    TransferService.of(node, control.image().directory().users().get(ANN)));
+            undelete(TransferClient.of(
+                    control, control.image().directory().users().get(ANN)));
         } finally {
             hook.stop(0);
         }

@@ -122,7 +122,7 @@ final class AccountPull {
         linked.clear();
         mail.folders().forEach(this::index);
         state.links().stream().filter(link -> local(link).isPresent()).forEach(link -> linked.add(link.localId()));
-        loadedNanos = System.nanoTime();
+        loadedNanos = pass.node().background().nanos();
     }
 
     private UserMail.Folder index(UserMail.Folder folder) {
@@ -144,7 +144,8 @@ final class AccountPull {
     }
 
     private boolean pull(RemoteFolders.Folder folder, RemoteImap.Status status) throws IOException {
-        if (System.nanoTime() - loadedNanos > Duration.ofSeconds(1).toNanos()) {
+        if (pass.node().background().nanos() - loadedNanos
+                > Duration.ofSeconds(1).toNanos()) {
             load(); // The user may be working here.
         }
         FolderLink link = state.link(folder.name()).orElse(null);
@@ -209,7 +210,7 @@ final class AccountPull {
         }
         linked.add(made.mailboxId());
         return state.put(new FolderLink(
-                SyncState.newKey(),
+                SyncState.newKey(pass.node().random()),
                 folder.name(),
                 made.mailboxId(),
                 made.uidValidity(),

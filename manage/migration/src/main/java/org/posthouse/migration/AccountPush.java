@@ -121,7 +121,7 @@ final class AccountPush {
         }
         RemoteImap.Status made = imap.select(name, false);
         FolderLink link = state.put(new FolderLink(
-                SyncState.newKey(),
+                SyncState.newKey(pass.node().random()),
                 name,
                 folder.id(),
                 folder.uidValidity(),

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
 import org.posthouse.directory.ProviderTls;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.UserMail;
 
@@ -23,6 +24,7 @@ final class AccountSync {
     /// All pauses together while the user is locked out, or in a pass that comes again by itself.
     private static final Duration HURRIED_MAX = Duration.ofSeconds(16);
 
+    private final LocalNode node;
     private final RemoteServer server;
     private final String source;
     private final UserMail mail;
@@ -38,7 +40,9 @@ final class AccountSync {
     }
 
     /// @param login the account's own name there
-    AccountSync(RemoteServer server, String login, UserMail mail, ImportProgress progress, Pause pause) {
+    AccountSync(
+            LocalNode node, RemoteServer server, String login, UserMail mail, ImportProgress progress, Pause pause) {
+        this.node = node;
         this.server = server;
         this.source = server.url() + " " + login;
         this.mail = mail;
@@ -98,8 +102,8 @@ final class AccountSync {
         progress.beginPass();
         try (RemoteImap imap = new RemoteImap(server)) {
             open = imap;
-            SyncPass pass =
-                    new SyncPass(imap, server, mail, new SyncState(mail, source), mode, progress, new HashSet<>());
+            SyncPass pass = new SyncPass(
+                    node, imap, server, mail, new SyncState(mail, source), mode, progress, new HashSet<>());
             imap.logIn(who);
             RemoteFolders folders = new RemoteFolders(imap, server.excluded(), progress);
             Set<String> pulled = new AccountPull(pass, folders).run(forced);

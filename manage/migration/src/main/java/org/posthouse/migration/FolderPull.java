@@ -16,7 +16,6 @@ import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.FolderWriter;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.SyncState.Pair;
-import org.posthouse.wire.TrustedClock;
 
 /// Brings what changed in one folder of the old server here. Every step can be repeated.
 final class FolderPull {
@@ -162,7 +161,7 @@ final class FolderPull {
                 || (pass.mode().deletes()
                         && unpaired(current).stream().anyMatch(each -> each.uid() < status.uidNext()))) {
             long later = Math.max(
-                    link.localValidity() + 1, TrustedClock.system().latest().getEpochSecond());
+                    link.localValidity() + 1, pass.node().clock().latest().getEpochSecond());
             link = state.put(link.withLocalValidity(later > 0xffffffffL ? 1 : later));
             state.save(target.uids(link.localValidity(), 0));
         } else {

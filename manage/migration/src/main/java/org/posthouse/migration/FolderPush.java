@@ -13,7 +13,6 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.migration.SyncState.Pair;
-import org.posthouse.wire.TrustedClock;
 
 /// Brings what changed in one folder here to the old server. It follows a [FolderPull], which knows a message again
 /// whose APPEND was not remembered; so each arrives once.
@@ -139,12 +138,15 @@ final class FolderPush {
     /// IMAP has no way to use UIDs up but to store something under them.
     private void skipTo(long uid) throws IOException {
         while (aligns && uidNext < uid) {
-            byte[] text =
-                    (PLACEHOLDER + ": " + UUID.randomUUID() + "\r\nSubject: (deleted)\r\n\r\n").getBytes(US_ASCII);
+            byte[] text = (PLACEHOLDER + ": "
+                            + new UUID(
+                                    pass.node().random().nextLong(),
+                                    pass.node().random().nextLong()) + "\r\nSubject: (deleted)\r\n\r\n")
+                    .getBytes(US_ASCII);
             long used = imap.append(
                     link.remoteName(),
                     Flags.of(Flags.DELETED | Flags.SEEN),
-                    new Action.Stamp(TrustedClock.system().latest().getEpochSecond(), 0),
+                    new Action.Stamp(pass.node().clock().latest().getEpochSecond(), 0),
                     text.length,
                     new ByteArrayInputStream(text));
             imap.run("UID EXPUNGE " + used);

@@ -7,16 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.posthouse.calendars.files.BatchImport;
 import org.posthouse.calendars.files.ImportBatch;
 import org.posthouse.calendars.files.ItemImport;
+import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
 import org.posthouse.directory.ProviderTls;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
@@ -47,8 +49,9 @@ final class ImportJob {
     private static final int CATCH_UPS_MAX = 3;
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final ImportNode node;
+    private final LocalNode node;
     private final RemoteSecrets secrets;
+    private final Predicate<String> hasSessions;
     private final InstantSource clock;
     private final User user;
     private final ImportAccount account;
@@ -56,19 +59,22 @@ final class ImportJob {
     private final MailStore store;
     private final Epoch epoch;
     private final UserMail mail;
-    private final ImportProgress progress = new ImportProgress();
+    private final ImportProgress progress;
     private final AccountSync sync;
     private boolean noManageSieve;
 
     ImportJob(
-            ImportNode node,
+            LocalNode node,
             RemoteSecrets secrets,
+            Predicate<String> hasSessions,
             InstantSource clock,
             User user,
             ImportAccount account,
             MailStore store) {
         this.node = node;
         this.secrets = secrets;
+        this.hasSessions = hasSessions;
+        this.progress = new ImportProgress(node.background());
         this.clock = clock;
         this.user = user;
         this.account = account;
@@ -76,11 +82,14 @@ final class ImportJob {
         this.store = store;
         this.epoch = store.enter();
         this.mail = new UserMail(
-                new UserMail.Local(store, this::wanted), user.address(), user.storedAs(), Duration.ofMinutes(2));
+                new UserMail.Local(store, this::wanted),
+                user.address(),
+                user.storedAs(),
+                new OwnerWait(node.background(), Duration.ofMinutes(2)));
         if (node.image().featureLevel() >= ClusterImage.THROUGHPUT_LEVEL) {
             mail.compressBodies();
         }
-        this.sync = new AccountSync(server, account.login(), mail, progress, this::pause);
+        this.sync = new AccountSync(node, server, account.login(), mail, progress, this::pause);
     }
 
     /// That of this request, if an owner has finished it.
@@ -194,9 +203,9 @@ final class ImportJob {
     private void moveIn() throws IOException {
         if (account.stage() == Stage.OLD_SERVER) {
             for (int i = 0; i < CATCH_UPS_MAX; i++) {
-                long begun = System.nanoTime();
+                long begun = node.background().nanos();
                 pass(SyncMode.REMOTE);
-                if (System.nanoTime() - begun < CAUGHT_UP.toNanos()) {
+                if (node.background().nanos() - begun < CAUGHT_UP.toNanos()) {
                     break;
                 }
             }
@@ -221,7 +230,7 @@ final class ImportJob {
         }
         if (account.stage() != Stage.OLD_SERVER) {
             enter(Stage.MOVING_BACK, account.movedAt(), "");
-            for (int i = 0; node.hasSessions(user.address()); i++) {
+            for (int i = 0; hasSessions.test(user.address()); i++) {
                 if (i == 300) {
                     throw new IOException("timed out closing the user's sessions");
                 }
@@ -345,7 +354,8 @@ final class ImportJob {
                 return;
             }
             try {
-                if (node.submit(new UpdateRegistry(now.at(stage, movedAt).writes(image, user), history))
+                if (ImportJobs.submit(
+                                node, new UpdateRegistry(now.at(stage, movedAt).writes(image, user), history))
                         .accepted()) {
                     return;
                 }
@@ -358,9 +368,9 @@ final class ImportJob {
     }
 
     private void pause(Duration time) throws IOException {
-        for (long begun = System.nanoTime();
-                System.nanoTime() - begun < time.toNanos();
-                LockSupport.parkNanos(POLL.toNanos())) {
+        for (long begun = node.background().nanos();
+                node.background().nanos() - begun < time.toNanos();
+                node.background().sleep(POLL)) {
             if (!wanted()) {
                 throw new IOException("it was stopped");
             }

@@ -12,12 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.Registry;
+import org.posthouse.cluster.change.Command;
+import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.change.UpdateRegistry.Write;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.BackgroundJob;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.jobs.JobRunner.Lane;
@@ -33,15 +38,18 @@ import org.slf4j.LoggerFactory;
 /// by which new mail follows the user. One job at a time for each user.
 public final class ImportJobs {
     private static final Logger LOG = LoggerFactory.getLogger(ImportJobs.class);
+    private static final Duration SUBMIT_WITHIN = Duration.ofSeconds(5);
     private static final Duration SOON = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
     private static final Duration FOLLOW_UP_MAX = Duration.ofMinutes(5);
 
-    private final ImportNode node;
+    private final LocalNode node;
     private final InstantSource clock;
     private final JobRunner runner; // its keys are those of the accounts
     private final RemoteSecrets secrets;
+    private final Predicate<String> hasSessions;
     private final Map<String, Account> accounts = new LinkedHashMap<>(); // by User.storedAs
+    private CompletableFuture<Void> jobEnded = new CompletableFuture<>();
     private long readVersion = -1;
     private long tidiedVersion = -1;
 
@@ -61,11 +69,17 @@ public final class ImportJobs {
         }
     }
 
-    public ImportJobs(ImportNode node, InstantSource clock, JobRunner runner) {
+    ImportJobs(
+            LocalNode node,
+            RemoteSecrets secrets,
+            Predicate<String> hasSessions,
+            InstantSource clock,
+            JobRunner runner) {
         this.node = node;
         this.clock = clock;
         this.runner = runner;
-        this.secrets = new RemoteSecrets(node, TrustedClock.steady(clock));
+        this.secrets = secrets;
+        this.hasSessions = hasSessions;
     }
 
     /// Starts what is due, and ends what is not wanted. To be called a few times a second, by one thread.
@@ -98,18 +112,28 @@ public final class ImportJobs {
     ///
     /// @param version of an image that has those requests
     /// @param most after which it returns all the same
-    public synchronized void await(List<String> storedAs, long version, Duration most) {
+    public void await(List<String> storedAs, long version, Duration most) {
         schedule();
-        long end = System.nanoTime() + most.toNanos();
-        try {
-            while (end - System.nanoTime() > 0
-                    && (readVersion < version
-                            || storedAs.stream().map(accounts::get).anyMatch(one -> one == null || one.asked()))) {
-                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        Background background = node.background();
+        long end = background.nanos() + most.toNanos();
+        while (end - background.nanos() > 0) {
+            CompletableFuture<Void> next;
+            synchronized (this) {
+                if (readVersion >= version
+                        && storedAs.stream().map(accounts::get).noneMatch(one -> one == null || one.asked())) {
+                    return;
+                }
+                next = jobEnded;
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+            background.await(next, Duration.ofNanos(end - background.nanos()));
         }
+    }
+
+    /// Has a command decided. The node's image is the newest afterwards.
+    static Reply submit(LocalNode node, Command command) throws IOException {
+        Reply reply = node.submit(command, SUBMIT_WITHIN);
+        ClusterImage _ = node.newestImage(SUBMIT_WITHIN);
+        return reply;
     }
 
     private synchronized void schedule() {
@@ -173,7 +197,7 @@ public final class ImportJobs {
             runner.postpone(one.user.storedAs(), SOON);
             return;
         }
-        ImportJob job = new ImportJob(node, secrets, clock, one.user, entry, store);
+        ImportJob job = new ImportJob(node, secrets, hasSessions, clock, one.user, entry, store);
         User user = one.user;
         long version = one.version;
         one.job = job;
@@ -232,7 +256,7 @@ public final class ImportJobs {
                 if (age.compareTo(ImportAccount.WAY_BACK) > 0
                         && job.wanted()
                         && !ImportAccount.checksPassword(image, user)) {
-                    node.submit(new UpdateRegistry(ImportAccount.removal(image, user.storedAs()), ""));
+                    submit(node, new UpdateRegistry(ImportAccount.removal(image, user.storedAs()), ""));
                 }
             }
         } catch (IOException e) {
@@ -254,7 +278,8 @@ public final class ImportJobs {
         one.trouble = outcome.trouble;
         one.forwarded = current ? forwarded : null;
         one.job = null;
-        notifyAll();
+        jobEnded.complete(null);
+        jobEnded = new CompletableFuture<>();
     }
 
     /// Passwords that nobody needs go: of users who are gone for good, and of servers without accounts.
@@ -280,7 +305,7 @@ public final class ImportJobs {
                 .limit(100)
                 .forEach(url -> writes.add(ImportAccount.SERVERS.remove(url).ifUnchanged(registry)));
         if (!writes.isEmpty()) {
-            node.submit(new UpdateRegistry(writes, ""));
+            submit(node, new UpdateRegistry(writes, ""));
         }
     }
 }

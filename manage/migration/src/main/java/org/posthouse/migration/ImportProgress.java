@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.posthouse.jobs.Background;
 import org.posthouse.wire.LogText;
 
 /// What a job has done so far. Written by its thread, read by those who ask.
@@ -18,7 +19,8 @@ final class ImportProgress {
     /// With more of those it is the server that is broken.
     private static final int GIVEN_UP_MAX = 100;
 
-    private final long begun = System.nanoTime();
+    private final Background background;
+    private final long begun;
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<String, Integer> breaks = new HashMap<>();
@@ -32,6 +34,11 @@ final class ImportProgress {
     private long removed;
     private long sent;
     private long givenUp;
+
+    ImportProgress(Background background) {
+        this.background = background;
+        this.begun = background.nanos();
+    }
 
     /// Each pass finds the problems that are left.
     synchronized void beginPass() {
@@ -119,7 +126,7 @@ final class ImportProgress {
                 flagged,
                 removed,
                 sent,
-                (System.nanoTime() - begun) / 1_000_000,
+                (background.nanos() - begun) / 1_000_000,
                 LogText.escaped(state.over() ? failure : waiting),
                 List.copyOf(problems),
                 List.copyOf(notes));

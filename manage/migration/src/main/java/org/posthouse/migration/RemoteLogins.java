@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.UpdateRegistry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
@@ -18,6 +17,7 @@ import org.posthouse.directory.ProviderTls;
 import org.posthouse.directory.RandomSecrets;
 import org.posthouse.directory.StoredPassword;
 import org.posthouse.directory.WrongPasswords;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.login.SaslPrep;
 import org.posthouse.login.Secret;
 import org.posthouse.migration.ImportAccount.Stage;
@@ -26,7 +26,6 @@ import org.posthouse.session.OldServerLogins;
 import org.posthouse.session.Upstream;
 import org.posthouse.wire.LogText;
 import org.posthouse.wire.SocketDeadline;
-import org.posthouse.wire.TrustedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,20 +38,21 @@ public final class RemoteLogins implements ExternalPasswords, OldServerLogins {
     private static final int PASSWORD_CHARS_MAX = 1024;
     private static final int CHECKS_MAX = 32;
 
-    private final ImportNode node;
+    private final LocalNode node;
     private final PasswordVerifier hashes;
     private final ImportedPasswords renewals;
     private final RemoteSecrets secrets;
-    private final WrongPasswords wrong = new WrongPasswords(TrustedClock.system(), (_, _) -> {});
+    private final WrongPasswords wrong;
     private final String salt = RandomSecrets.token();
     private final Semaphore checks = new Semaphore(CHECKS_MAX);
 
-    /// For one node.
-    public RemoteLogins(ImportNode node, PasswordVerifier hashes) {
+    RemoteLogins(LocalNode node, RemoteSecrets secrets, PasswordVerifier hashes) {
         this.node = node;
         this.hashes = hashes;
-        this.secrets = new RemoteSecrets(node, TrustedClock.system());
-        this.renewals = new ImportedPasswords(hashes, () -> node.image().id(), node::submit);
+        this.secrets = secrets;
+        this.wrong = new WrongPasswords(node.clock(), (_, _) -> {});
+        this.renewals =
+                new ImportedPasswords(hashes, () -> node.image().id(), command -> ImportJobs.submit(node, command));
     }
 
     @Override
@@ -116,7 +116,7 @@ public final class RemoteLogins implements ExternalPasswords, OldServerLogins {
                     && !secrets.own(user, checked)
                             .map(RemoteCredentials::password)
                             .equals(Optional.of(password))) {
-                node.submit(new UpdateRegistry(checked.writes(image, user, node.seal(password)), ""));
+                ImportJobs.submit(node, new UpdateRegistry(checked.writes(image, user, secrets.seal(password)), ""));
             }
         } catch (IOException e) {
             LOG.info(
@@ -134,13 +134,13 @@ public final class RemoteLogins implements ExternalPasswords, OldServerLogins {
     /// A login during a move waits for the move to end.
     @Override
     public Optional<Login.Outcome> route(User user, String signature, Login.Attempt attempt) {
-        long begun = System.nanoTime();
+        long begun = node.background().nanos();
         Stage stage = ImportAccount.stage(node.image(), user);
         for (; stage != stage.settled(); stage = ImportAccount.stage(node.image(), user)) {
-            if (System.nanoTime() - begun > MOVE_AWAITED.toNanos()) {
+            if (node.background().nanos() - begun > MOVE_AWAITED.toNanos()) {
                 return Optional.of(new Login.Unavailable("This mailbox is being moved, try again"));
             }
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+            node.background().sleep(Duration.ofMillis(50));
         }
         return stage.servedHere()
                 ? Optional.empty()

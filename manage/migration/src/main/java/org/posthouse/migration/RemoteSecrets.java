@@ -10,16 +10,31 @@ import org.posthouse.cluster.Registry;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.OAuthClient;
 import org.posthouse.directory.OAuthCredentials;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.link.call.Codec;
 
 /// The stored credentials for old servers. Keeps each server's OAuth client, which caches its tokens.
 final class RemoteSecrets {
-    private final ImportNode node;
+    private final LocalNode node;
+    private final Codec.Conversion<String, String> sealer;
+    private final Codec.Conversion<String, String> opener;
     private final InstantSource clock;
     private final Map<String, OAuthClient> clients = new ConcurrentHashMap<>(); // by sealed credentials
 
-    RemoteSecrets(ImportNode node, InstantSource clock) {
+    RemoteSecrets(
+            LocalNode node,
+            Codec.Conversion<String, String> sealer,
+            Codec.Conversion<String, String> opener,
+            InstantSource clock) {
         this.node = node;
+        this.sealer = sealer;
+        this.opener = opener;
         this.clock = clock;
+    }
+
+    /// Encrypts a password for the registry.
+    String seal(String password) throws IOException {
+        return sealer.apply(password);
     }
 
     /// Those that open every account, or else the user's own.
@@ -33,7 +48,7 @@ final class RemoteSecrets {
         return Optional.of(
                 server.oauth()
                         ? new RemoteCredentials("", account.login(), "", Optional.of(client(image, sealed)))
-                        : server.asMaster(account.login(), node.open(sealed)));
+                        : server.asMaster(account.login(), opener.apply(sealed)));
     }
 
     Optional<RemoteCredentials> own(User user, ImportAccount account) throws IOException {
@@ -44,7 +59,7 @@ final class RemoteSecrets {
                 .orElse("");
         return sealed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RemoteCredentials("", account.login(), node.open(sealed)));
+                : Optional.of(new RemoteCredentials("", account.login(), opener.apply(sealed)));
     }
 
     private OAuthClient client(ClusterImage image, String sealed) throws IOException {
@@ -52,7 +67,7 @@ final class RemoteSecrets {
                 .retainAll(image.registry().table(ImportAccount.SERVERS.name()).values().stream()
                         .map(Registry.Entry::secret)
                         .toList());
-        OAuthCredentials credentials = OAuthCredentials.parse(node.open(sealed));
+        OAuthCredentials credentials = OAuthCredentials.parse(opener.apply(sealed));
         return clients.computeIfAbsent(sealed, _ -> new OAuthClient(credentials, clock));
     }
 }

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mailstore.UserMail;
 
 /// What the parts of one pass over an account share.
 ///
 /// @param gmailIds of the messages that a folder has shown so far
 record SyncPass(
+        LocalNode node,
         RemoteImap imap,
         RemoteServer server,
         UserMail mail,

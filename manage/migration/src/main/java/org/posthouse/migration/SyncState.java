@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
@@ -55,8 +56,8 @@ final class SyncState {
         LINKS.forEach(mail, prefix, (_, link) -> index(link));
     }
 
-    static String newKey() {
-        return Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
+    static String newKey(RandomGenerator random) {
+        return Long.toUnsignedString(random.nextLong(), Character.MAX_RADIX);
     }
 
     List<FolderLink> links() {

@@ -22,8 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.calls.OwnerWait;
 import org.posthouse.directory.OAuthClient;
 import org.posthouse.directory.OAuthCredentials;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.DeletedMail;
 import org.posthouse.mailstore.StoreService;
@@ -62,10 +64,10 @@ class AccountSyncTest {
     }
 
     private ImportReport sync(SyncMode mode) throws IOException {
-        ImportProgress progress = new ImportProgress();
+        ImportProgress progress = new ImportProgress(Background.system());
         old.bodiesSent.set(0);
         old.commands.clear();
-        AccountSync sync = new AccountSync(server, "ann", here.mail(), progress, pauses::add);
+        AccountSync sync = new AccountSync(LocalMail.NODE, server, "ann", here.mail(), progress, pauses::add);
         if (forced) {
             sync.force();
         }
@@ -345,8 +347,18 @@ class AccountSyncTest {
         here.add("INBOX", "filed");
         here.add("INBOX", "last");
         String user = here.mail().user();
-        var deposed = new UserMail(new UserMail.Local(store, () -> inbox.mail.size() < 2), user, user, Duration.ZERO);
-        assertThatThrownBy(() -> new AccountSync(server, "ann", deposed, new ImportProgress(), pauses::add)
+        var deposed = new UserMail(
+                new UserMail.Local(store, () -> inbox.mail.size() < 2),
+                user,
+                user,
+                new OwnerWait(Background.system(), Duration.ZERO));
+        assertThatThrownBy(() -> new AccountSync(
+                                LocalMail.NODE,
+                                server,
+                                "ann",
+                                deposed,
+                                new ImportProgress(Background.system()),
+                                pauses::add)
                         .run(new RemoteCredentials("", "ann", "secret"), SyncMode.REMOTE))
                 .hasMessageContaining("stopped");
         old.folder("A").put(1, inbox.mail.remove(1L).text());

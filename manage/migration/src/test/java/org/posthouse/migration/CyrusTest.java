@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.StoreService;
@@ -101,8 +102,8 @@ class CyrusTest {
     }
 
     private ImportReport sync(SyncMode mode) throws IOException {
-        ImportProgress progress = new ImportProgress();
-        new AccountSync(server, name, here.mail(), progress, _ -> {}).run(who, mode);
+        ImportProgress progress = new ImportProgress(Background.system());
+        new AccountSync(LocalMail.NODE, server, name, here.mail(), progress, _ -> {}).run(who, mode);
         return progress.report(0, ImportReport.State.DONE, "");
     }
 
@@ -144,7 +145,7 @@ class CyrusTest {
             here.add(shared[i], new String(MESSAGE, US_ASCII));
             UserMail.Folder copy = here.folder(shared[i]);
             FolderLink link = state.put(new FolderLink(
-                    SyncState.newKey(),
+                    SyncState.newKey(LocalMail.NODE.random()),
                     shared[i],
                     copy.id(),
                     copy.uidValidity(),

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,15 +28,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.posthouse.cluster.ClusterImage;
-import org.posthouse.cluster.FirstPlan;
 import org.posthouse.cluster.LoginOffer;
-import org.posthouse.cluster.change.Change;
-import org.posthouse.cluster.change.Command;
-import org.posthouse.cluster.change.Decision;
 import org.posthouse.cluster.change.Event;
-import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.change.UpdateRegistry;
-import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.PasswordVerifier;
 import org.posthouse.directory.ProviderTls;
@@ -65,7 +58,7 @@ import org.posthouse.testkit.Radicale;
 import org.posthouse.testkit.TokenEndpoint;
 
 /// Moves, on one store and an image with the real decisions.
-class ImportJobsTest implements ImportNode {
+class ImportJobsTest {
     private static final StoreMemory MEMORY = new StoreMemory();
     private static StoreService store;
 
@@ -73,26 +66,16 @@ class ImportJobsTest implements ImportNode {
     private final FakeImap old = new FakeImap(ServerSocketFactory.getDefault());
     private final LocalMail here = new LocalMail(UserMail.local(store, address));
     private final PasswordVerifier hashes = new PasswordVerifier(System::nanoTime, new SecureRandom());
-    private final RemoteLogins logins = new RemoteLogins(this, hashes);
+    private final ImportingNode node = new ImportingNode(_ -> watchedStore());
+    private final RemoteLogins logins = new RemoteLogins(
+            node, new RemoteSecrets(node, ImportJobsTest::seal, ImportJobsTest::seal, node.clock()), hashes);
     private final Queue<Runnable> started = new ArrayDeque<>();
     private final List<NewBody> bodies = new CopyOnWriteArrayList<>();
     private Instant now = Instant.parse("2026-06-01T12:00:00Z");
-    private ImportJobs jobs =
-            new ImportJobs(this, () -> now, new JobRunner("import", () -> now.toEpochMilli(), started::add));
-    private volatile ClusterImage image;
+    private ImportJobs jobs = jobs(new JobRunner("import", () -> now.toEpochMilli(), started::add));
 
     ImportJobsTest() throws IOException {
-        var storage = List.of(new FirstPlan.PlannedResource("storage", "storage-group", new TreeMap<>(), List.of()));
-        image = new FirstPlan(
-                        "id",
-                        "test",
-                        List.of(new FirstPlan.PlannedNode("n1", "127.0.0.1", 1, 2, "")),
-                        List.of(new FirstPlan.PlannedServer("vs1", storage)),
-                        List.of("example.org"))
-                .image(0);
-        image = image.apply(new Change(
-                        image.version(), 0, List.of(new Event.UserPut(new User(address, "", "vs1", true, 0)))))
-                .image();
+        node.place(address, "vs1");
         old.folder("INBOX").put(1, "a");
     }
 
@@ -115,7 +98,7 @@ class ImportJobsTest implements ImportNode {
     void passwordAndMailFollowTheUser() throws IOException {
         old.password = "sécret";
         point(RemoteServer.at(old.url()), Optional.empty());
-        assertThat(LoginOffer.of(image).scram()).isFalse();
+        assertThat(LoginOffer.of(node.image()).scram()).isFalse();
         here.add("INBOX", "early");
         assertThat(after(Duration.ofMinutes(1)).notes())
                 .singleElement()
@@ -148,7 +131,7 @@ class ImportJobsTest implements ImportNode {
         assertThatThrownBy(() -> ask(Task.MOVE_BACK, false)).hasMessageContaining("more than a week");
         after(Duration.ZERO);
         jobs.tick();
-        assertThat(image.registry().tables().values()).allMatch(Map::isEmpty);
+        assertThat(node.image().registry().tables().values()).allMatch(Map::isEmpty);
     }
 
     @Test
@@ -180,13 +163,14 @@ class ImportJobsTest implements ImportNode {
             }
             return usual;
         };
-        submit(new UpdateRegistry(new ImportRequests(image, now).ask(user(), Task.MOVE_IN, false), ""));
+        ImportJobs.submit(
+                node, new UpdateRegistry(new ImportRequests(node.image(), now).ask(user(), Task.MOVE_IN, false), ""));
         jobs.tick();
         started.remove().run();
         started.clear();
         assertThat(stage()).isEqualTo(Stage.MOVING_IN);
         for (int owner = 2; owner <= 3; owner++) {
-            jobs = new ImportJobs(this, () -> now, new JobRunner("import", () -> now.toEpochMilli(), started::add));
+            jobs = jobs(new JobRunner("import", () -> now.toEpochMilli(), started::add));
             assertThat(after(Duration.ZERO)).extracting("state", "copied").containsExactly(ImportReport.State.DONE, 1L);
         }
         assertThat(stage()).isEqualTo(Stage.MOVED_IN);
@@ -197,8 +181,7 @@ class ImportJobsTest implements ImportNode {
     void bodiesAreCompressedOnlyOnceAllNodesCanReadThat() throws IOException {
         point(RemoteServer.at(old.url()), Optional.of(seal("secret")));
         for (int level : List.of(ClusterImage.THROUGHPUT_LEVEL - 1, ClusterImage.THROUGHPUT_LEVEL)) {
-            image = image.apply(new Change(image.version(), 0, List.of(new Event.FeatureLevelRaised(level))))
-                    .image();
+            node.apply(new Event.FeatureLevelRaised(level));
             old.folder("INBOX").put(level, "b".repeat(900 + level));
             ask(Task.COPY, false);
         }
@@ -209,11 +192,14 @@ class ImportJobsTest implements ImportNode {
 
     @Test
     void whoAwaitsAnImportStartsItAndHearsOfItsEnd() throws IOException {
-        var requests = new ImportRequests(image, now);
-        submit(new UpdateRegistry(
-                requests.attach(user(), old.url(), Optional.empty(), Optional.of(seal("secret")), Task.COPY), ""));
-        jobs = new ImportJobs(this, () -> now, new JobRunner("import"));
-        jobs.await(List.of(address), image.version(), Duration.ofMinutes(1));
+        var requests = new ImportRequests(node.image(), now);
+        ImportJobs.submit(
+                node,
+                new UpdateRegistry(
+                        requests.attach(user(), old.url(), Optional.empty(), Optional.of(seal("secret")), Task.COPY),
+                        ""));
+        jobs = jobs(new JobRunner("import"));
+        jobs.await(List.of(address), node.image().version(), Duration.ofMinutes(1));
         assertThat(jobs.report(address).orElseThrow().state()).isEqualTo(ImportReport.State.DONE);
     }
 
@@ -285,9 +271,12 @@ class ImportJobsTest implements ImportNode {
             old.password = "token-1";
             var server = new RemoteServer(
                     old.url(), List.of(), "", "", RemoteServer.Labels.KEYWORDS, List.of(), 1, false, true, "", "");
-            submit(UpdateRegistry.of(
-                    "",
-                    new ImportRequests(image, now).server(server, Optional.of(seal(provider.clientCredentials())))));
+            ImportJobs.submit(
+                    node,
+                    UpdateRegistry.of(
+                            "",
+                            new ImportRequests(node.image(), now)
+                                    .server(server, Optional.of(seal(provider.clientCredentials())))));
             assertThat(point(server, Optional.empty()).state()).isEqualTo(ImportReport.State.DONE);
             assertThat(logins.checks(user())).isFalse();
             old.password = "token-2";
@@ -299,20 +288,22 @@ class ImportJobsTest implements ImportNode {
             assertThat(after(Duration.ofHours(1)).notes()).anyMatch(note -> note.contains("invalid_client"));
             after(ImportAccount.WAY_BACK);
             jobs.tick();
-            assertThat(image.registry().tables().values()).allMatch(Map::isEmpty);
+            assertThat(node.image().registry().tables().values()).allMatch(Map::isEmpty);
             assertThat(old.commands).noneMatch(each -> each.startsWith("LOGIN"));
         }
     }
 
     private ImportReport point(RemoteServer server, Optional<String> password) throws IOException {
-        ImportRequests requests = new ImportRequests(image, now);
-        submit(new UpdateRegistry(requests.attach(user(), server.url(), Optional.empty(), password, Task.CHECK), ""));
-        submit(UpdateRegistry.of("", requests.server(server, Optional.empty())));
+        ImportRequests requests = new ImportRequests(node.image(), now);
+        ImportJobs.submit(
+                node,
+                new UpdateRegistry(requests.attach(user(), server.url(), Optional.empty(), password, Task.CHECK), ""));
+        ImportJobs.submit(node, UpdateRegistry.of("", requests.server(server, Optional.empty())));
         return after(Duration.ZERO);
     }
 
     private ImportReport ask(Task task, boolean force) throws IOException {
-        submit(new UpdateRegistry(new ImportRequests(image, now).ask(user(), task, force), ""));
+        ImportJobs.submit(node, new UpdateRegistry(new ImportRequests(node.image(), now).ask(user(), task, force), ""));
         return after(Duration.ZERO);
     }
 
@@ -335,34 +326,23 @@ class ImportJobsTest implements ImportNode {
     }
 
     private User user() {
-        return image.directory().users().get(address);
+        return node.image().directory().users().get(address);
     }
 
     private Stage stage() {
-        return ImportAccount.stage(image, user());
+        return ImportAccount.stage(node.image(), user());
     }
 
-    @Override
-    public ClusterImage image() {
-        return image;
+    private RemoteSecrets secrets() {
+        return new RemoteSecrets(node, ImportJobsTest::seal, ImportJobsTest::seal, () -> now);
     }
 
-    @Override
-    public Reply submit(Command command) {
-        Decision decision = Coordinator.decide(image, command, 0);
-        assertThat(decision.reply().accepted()).as(decision.reply().message()).isTrue();
-        image = image.apply(new Change(image.version(), 0, decision.events())).image();
-        return decision.reply();
+    private ImportJobs jobs(JobRunner runner) {
+        return new ImportJobs(node, secrets(), _ -> false, () -> now, runner);
     }
 
-    @Override
-    public boolean coordinates() {
-        return true;
-    }
-
-    @Override
-    public Optional<MailStore> store(String virtualServer) {
-        return Optional.of(new ForwardingStore(store) {
+    private MailStore watchedStore() {
+        return new ForwardingStore(store) {
             @Override
             public <R> R execute(CommandId command, Action<R> action, Duration deadline) {
                 if (action instanceof Action.Import batch) {
@@ -371,21 +351,10 @@ class ImportJobsTest implements ImportNode {
                 }
                 return super.execute(command, action, deadline);
             }
-        });
+        };
     }
 
-    @Override
-    public boolean hasSessions(String user) {
-        return false;
-    }
-
-    @Override
-    public String seal(String secret) {
+    private static String seal(String secret) {
         return new StringBuilder(secret).reverse().toString();
-    }
-
-    @Override
-    public String open(String sealed) {
-        return seal(sealed);
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -22,6 +23,8 @@ import org.posthouse.replication.LocalLog;
 
 /// A user's mail here, as tests look at it and work on it.
 public record LocalMail(UserMail mail) {
+    static final LocalNode NODE = new ImportingNode(_ -> null);
+
     public static StoreService open(Path folder, StoreMemory memory) {
         StorageGroup group = new StorageGroup(
                 folder, memory, StoreSettings.defaults().withUses(StoreSettings.USUAL), new Gate("test"));

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.StoreService;
 import org.posthouse.mailstore.UserMail;
@@ -35,8 +36,8 @@ class ReservedNamesTest {
     }
 
     private void sync(FakeImap old, SyncMode mode) throws IOException {
-        ImportProgress progress = new ImportProgress();
-        new AccountSync(RemoteServer.at(old.url()), "ann", mail, progress, _ -> {})
+        ImportProgress progress = new ImportProgress(Background.system());
+        new AccountSync(LocalMail.NODE, RemoteServer.at(old.url()), "ann", mail, progress, _ -> {})
                 .run(new RemoteCredentials("", "ann", "secret"), mode);
         assertThat(progress.hasProblems()).isFalse();
     }

@@ -1,69 +1,38 @@
 package org.posthouse.agent;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.node.ReplicaView;
 import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.cluster.recovery.MailCopy.Scope;
-import org.posthouse.link.Link;
-import org.posthouse.link.LinkService;
-import org.posthouse.link.Links;
-import org.posthouse.link.Opening;
+import org.posthouse.link.call.CallContext;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.move.MailCopyCall;
 import org.posthouse.mailstore.move.StoredCopy;
 
-/// Tells what a replica here has of moved mail, open or not: calls of kind `mail-copies`, with the field `group`. From
-/// feature level 23 on.
-public final class MailCopies implements LinkService {
-    static final String KIND = "mail-copies";
-
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
-
+/// Answers [MailCopyCall] from the replicas on this node.
+final class MailCopies {
     private final HostedServers servers;
     private final Supplier<ClusterImage> image;
-
-    /// @param ofLeader whether only the group's leader may answer
-    record Question(List<Scope> scopes, boolean ofLeader) {}
-
-    record Answer(List<MailCopy> copies) {}
 
     MailCopies(HostedServers servers, Supplier<ClusterImage> image) {
         this.servers = servers;
         this.image = image;
     }
 
-    /// What another node's replica has applied so far.
-    ///
-    /// @throws IOException if it does not answer, or has no replica in service
-    public static MailCopy on(Links links, String node, String group, Scope scope) throws IOException {
-        return ask(links, node, group, new Question(List.of(scope), false)).getFirst();
-    }
-
-    static List<MailCopy> ask(Links links, String node, String group, Question question) throws IOException {
-        Link link = links.link("node:" + node).orElseThrow(() -> new IOException("no link to " + node));
-        Opening head = new Opening(KIND, new TreeMap<>(Map.of("group", group)));
-        return Json.read(link.call(head, Json.bytes(question), ANSWER_WITHIN), Answer.class)
-                .copies();
-    }
-
-    @Override
-    public byte[] call(Link from, Opening head, byte[] request) throws IOException {
-        Question question = Json.read(request, Question.class);
-        String group = head.field("group");
+    MailCopyCall.Answer answer(CallContext context, MailCopyCall.Question question) throws IOException {
+        String group = question.group();
         Optional<StoreSource> store = question.ofLeader()
                 ? led(group)
                 : servers.known(group).flatMap(HostedServer::group).map(StoreSource::of);
         try {
-            return Json.bytes(new Answer(
-                    read(store.orElseThrow(() -> new IOException("no such replica of " + group)), question.scopes())));
+            return new MailCopyCall.Answer(
+                    read(store.orElseThrow(() -> new IOException("no such replica of " + group)), question.scopes()));
         } catch (StoreException e) {
             throw new IOException(e.getMessage(), e);
         }

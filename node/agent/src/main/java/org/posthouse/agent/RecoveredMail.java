@@ -21,6 +21,7 @@ import org.posthouse.cluster.recovery.MailCopy;
 import org.posthouse.cluster.recovery.MailCopy.Scope;
 import org.posthouse.cluster.recovery.MoveSettlement;
 import org.posthouse.cluster.recovery.RecoveredGroups;
+import org.posthouse.link.Link;
 import org.posthouse.link.LinkServices;
 import org.posthouse.link.Links;
 import org.posthouse.mailstore.LostHistory;
@@ -28,6 +29,7 @@ import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSource;
+import org.posthouse.mailstore.move.MailCopyCall;
 import org.posthouse.mailstore.move.StoredCopy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +59,7 @@ final class RecoveredMail {
         this.cluster = cluster;
         this.links = links;
         this.copies = new MailCopies(servers, cluster::image);
-        services.register(MailCopies.KIND, LinkServices::nodes, copies);
+        MailCopyCall.CALL.answeredBy(copies::answer).register(services);
     }
 
     /// Returns at once.
@@ -159,7 +161,10 @@ final class RecoveredMail {
         IOException failure = null;
         for (String node : nodes) {
             try {
-                return Optional.of(MailCopies.ask(links, node, server.name(), new MailCopies.Question(scopes, true)));
+                Link link = links.link("node:" + node).orElseThrow(() -> new IOException("no link to " + node));
+                return Optional.of(MailCopyCall.CALL
+                        .ask(link, new MailCopyCall.Question(server.name(), scopes, true))
+                        .copies());
             } catch (IOException e) {
                 failure = e;
             }

@@ -8,16 +8,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkService;
 import org.posthouse.link.Opening;
 import org.posthouse.mailstore.HeldMail;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.StoreService;
-import org.posthouse.mailstore.TransferRequests;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.salvage.Ancestry;
 import org.posthouse.mailstore.salvage.Salvage;
 
@@ -36,7 +38,7 @@ record SalvageHomes(
     @Override
     public byte[] call(Link from, Opening head, byte[] request) throws IOException {
         String group = head.field("group");
-        return TransferRequests.answer(owned.apply(group).orElseThrow(() -> offline(group)), request);
+        return StoreAnswers.answer(owned.apply(group).orElseThrow(() -> offline(group)), request);
     }
 
     private static IOException offline(String group) {
@@ -70,13 +72,18 @@ record SalvageHomes(
         });
         return account -> Optional.ofNullable(servers.get(account))
                 .map(server -> new Salvage.Home(
-                        server, new UserMail((request, _) -> send(server, request), account, account, WITHIN)));
+                        server,
+                        new UserMail(
+                                request -> send(server, request),
+                                account,
+                                account,
+                                new OwnerWait(Background.system(), WITHIN))));
     }
 
     private byte[] send(String group, byte[] request) throws IOException {
         Optional<StoreService> here = owned.apply(group);
         if (here.isPresent()) {
-            return TransferRequests.answer(here.get(), request);
+            return StoreAnswers.answer(here.get(), request);
         }
         return ancestries
                 .links()

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.posthouse.calls.OwnerWait;
 import org.posthouse.cluster.BackupStatus;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.FirstPlan;
@@ -27,6 +28,7 @@ import org.posthouse.cluster.change.Event;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.coordinator.Coordinator;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.JobRunner;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
@@ -292,7 +294,7 @@ public final class OneNode implements BackupHost, AutoCloseable {
             beforeEachRequest.run();
             return true;
         });
-        return new UserMail(owner, storedAs, storedAs, Duration.ofSeconds(30));
+        return new UserMail(owner, storedAs, storedAs, new OwnerWait(Background.system(), Duration.ofSeconds(30)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.posthouse.mailstore;
 
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 
 /// Identifies one command of one session, so that its repeat is answered from the record.
 ///
@@ -10,4 +11,9 @@ import java.util.UUID;
 public record CommandId(UUID session, long number, long forwarded) {
     /// Nothing is recorded.
     public static final CommandId NONE = new CommandId(new UUID(0, 0), 0, 0);
+
+    /// Returns the id of a session that has sent no command yet.
+    public static UUID newSession(RandomGenerator random) {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
 }

@@ -15,6 +15,7 @@ import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.DeletedRow;
+import org.posthouse.mailstore.remote.StoreCall;
 
 /// Lists and restores what one user has deleted, from any process and through a failover.
 public record DeletedMail(UserMail mail) {
@@ -98,8 +99,8 @@ public record DeletedMail(UserMail mail) {
 
         /// What matches in the next page.
         List<Found> next() throws IOException {
-            ByteReader in = mail.ask(new ByteWriter()
-                    .octet(TransferRequests.DELETED)
+            ByteReader in = mail.ask(StoreCall.DELETED_PAGE
+                    .request()
                     .text(mail.user())
                     .number(deletion)
                     .number(uid)
@@ -126,8 +127,8 @@ public record DeletedMail(UserMail mail) {
         }
     }
 
-    /// The owner's side of a [Search].
-    static void answer(MailStore store, ByteReader in, ByteWriter out) {
+    /// Answers one page of a search at the owner.
+    public static void answer(MailStore store, ByteReader in, ByteWriter out) {
         List<DeletedRow> page = store.users().deleted(in.text(), in.number(), in.number(), PAGE);
         boolean headers = in.flag();
         for (DeletedRow row : page) {

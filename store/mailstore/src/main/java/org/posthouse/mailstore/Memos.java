@@ -14,6 +14,7 @@ import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.Index;
 import org.posthouse.mailstore.index.Keys;
+import org.posthouse.mailstore.remote.StoreCall;
 
 /// Tables of small texts that services keep with the mail, so that they outlive the owner. The store does not look
 /// into them. Features use them through the package `records`.
@@ -32,7 +33,7 @@ public class Memos {
     private static final String USER_TABLE = "import ";
 
     /// No less, or [UserMail#memos] would take a short page for the last.
-    private static final int PAGE_BYTES = TransferRequests.PAGE_BYTES;
+    private static final int PAGE_BYTES = StoreCall.PAGE_BYTES;
 
     private final StoreSource source;
 

@@ -15,10 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.posthouse.calls.OwnerUnavailableException;
+import org.posthouse.calls.OwnerWait;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.apply.ActionCodec;
 import org.posthouse.mailstore.apply.ApplyResult;
@@ -26,57 +28,49 @@ import org.posthouse.mailstore.apply.MailboxNameRules;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.records.RecordLifetime;
+import org.posthouse.mailstore.remote.StoreAnswers;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// One user's mail at its owner, in bulk, for import, export and restore. Requests are repeated through a failover, and
 /// each change is made exactly once. A refusal is an [IOException] caused by the [StoreException]. Thread-safe.
 public final class UserMail {
-    private static final Duration PAUSE = Duration.ofMillis(200);
-
     private final Owner owner;
     private final String user;
     private final String table;
-    private final Duration patience;
+    private final OwnerWait ownerWait;
     private volatile boolean compresses;
 
     /// The last command of each session that has none under way.
     private final Queue<CommandId> idle = new ConcurrentLinkedQueue<>();
 
-    /// The way to [TransferRequests#answer].
+    /// Makes one attempt to reach [StoreAnswers#answer] at the present owner.
     public interface Owner {
-        /// @param again whether the last try failed, so that the owner may be another by now
-        byte[] call(byte[] request, boolean again) throws IOException;
+        byte[] call(byte[] request) throws IOException;
 
-        /// The same for an action, which an owner in this process takes as it is.
-        default byte[] execute(CommandId id, Action<?> action, boolean again) throws IOException {
-            ByteWriter request = request(TransferRequests.EXECUTE)
-                    .fixed64(id.session().getMostSignificantBits())
-                    .fixed64(id.session().getLeastSignificantBits());
-            return call(
-                    ActionCodec.encode(action)
-                            .behind(request.number(id.number()).number(id.forwarded())),
-                    again);
+        /// Sends an action. An owner in this process takes it without encoding.
+        default byte[] execute(CommandId id, Action<?> action) throws IOException {
+            ByteWriter request = StoreCall.CHANGE.request();
+            StoreCodec.command(request, id);
+            return call(ActionCodec.encode(action).behind(request));
         }
     }
 
     /// An owner in this process, which refuses once the work is no longer `wanted`.
     public record Local(MailStore store, BooleanSupplier wanted) implements Owner {
         @Override
-        public byte[] call(byte[] request, boolean again) {
-            return wanted.getAsBoolean() ? TransferRequests.answer(store, request) : stopped();
+        public byte[] call(byte[] request) throws IOException {
+            return wanted.getAsBoolean() ? StoreAnswers.answer(store, request) : stopped();
         }
 
         @Override
-        public byte[] execute(CommandId id, Action<?> action, boolean again) {
-            return wanted.getAsBoolean() ? TransferRequests.execute(store, id, action) : stopped();
+        public byte[] execute(CommandId id, Action<?> action) {
+            return wanted.getAsBoolean() ? StoreAnswers.execute(store, id, action) : stopped();
         }
 
         private static byte[] stopped() {
-            return TransferRequests.refusal(new StoreException(StoreException.Kind.REFUSED, "it was stopped"));
+            return StoreAnswers.refusal(StoreException.Kind.REFUSED, "it was stopped");
         }
-    }
-
-    private interface Attempt {
-        byte[] make(boolean again) throws IOException;
     }
 
     /// A mailbox and its counts.
@@ -102,20 +96,20 @@ public final class UserMail {
 
     /// @param user an address, or [Mailbox#SHARED]
     /// @param storedAs the name under which the store knows the user
-    /// @param patience for how long a request is repeated
-    public UserMail(Owner owner, String user, String storedAs, Duration patience) {
+    public UserMail(Owner owner, String user, String storedAs, OwnerWait ownerWait) {
         this.owner = owner;
         this.user = user;
         this.table = Memos.userTable(storedAs);
-        this.patience = patience;
+        this.ownerWait = ownerWait;
     }
 
-    /// In a store of this process that knows users by their addresses.
+    /// Returns a user's mail in a store of this process that knows users by their addresses.
     public static UserMail local(MailStore store, String user) {
-        return new UserMail(new Local(store, () -> true), user, user, Duration.ofSeconds(30));
+        return new UserMail(
+                new Local(store, () -> true), user, user, new OwnerWait(Background.system(), Duration.ofSeconds(30)));
     }
 
-    /// As actions name the user.
+    /// Returns the name by which actions know the user.
     public String user() {
         return user;
     }
@@ -125,7 +119,7 @@ public final class UserMail {
         List<Folder> all = new ArrayList<>();
         while (true) {
             ByteReader in =
-                    ask(request(TransferRequests.FOLDERS).text(user).number(all.isEmpty() ? 0 : all.getLast().id));
+                    ask(StoreCall.FOLDER_PAGE.request().text(user).number(all.isEmpty() ? 0 : all.getLast().id));
             while (!in.atEnd()) {
                 all.add(new Folder(
                         in.number(),
@@ -138,23 +132,22 @@ public final class UserMail {
                         in.number(),
                         in.number()));
             }
-            if (in.position() < TransferRequests.PAGE_BYTES) {
+            if (in.position() < StoreCall.PAGE_BYTES) {
                 all.sort(Comparator.comparing(each -> each.name.equals(MailboxNameRules.INBOX) ? "" : each.name));
                 return all;
             }
         }
     }
 
-    /// Also of names that no folder has.
+    /// Returns the subscribed names, including those that no folder has.
     public List<String> subscriptions() throws IOException {
         List<String> all = new ArrayList<>();
         while (true) {
-            ByteReader in =
-                    ask(request(TransferRequests.SUBSCRIPTIONS).text(user).number(all.size()));
+            ByteReader in = ask(StoreCall.SUBSCRIPTION_PAGE.request().text(user).number(all.size()));
             while (!in.atEnd()) {
                 all.add(in.text());
             }
-            if (in.position() < TransferRequests.PAGE_BYTES) {
+            if (in.position() < StoreCall.PAGE_BYTES) {
                 return all;
             }
         }
@@ -162,7 +155,7 @@ public final class UserMail {
 
     /// The next few thousand messages of a folder in UID order; none at its end.
     public List<Message> messages(long folderId, long afterUid) throws IOException {
-        ByteReader in = ask(request(TransferRequests.MESSAGES).number(folderId).number(afterUid));
+        ByteReader in = ask(StoreCall.MESSAGE_PAGE.request().number(folderId).number(afterUid));
         List<Message> page = new ArrayList<>();
         while (!in.atEnd()) {
             page.add(new Message(
@@ -191,7 +184,7 @@ public final class UserMail {
     public void read(List<Message> messages, BodyReader reader) throws IOException {
         int next = 0;
         while (next < messages.size()) {
-            ByteWriter request = request(TransferRequests.BODIES);
+            ByteWriter request = StoreCall.BODY_PAGE.request();
             messages.subList(next, Math.min(messages.size(), next + 1_000))
                     .forEach(each -> request.number(each.bodyId).number(0));
             ByteReader in = ask(request);
@@ -204,10 +197,7 @@ public final class UserMail {
 
     /// Whether a recent delivery to this folder has reached the user. From feature level 23 on.
     public boolean hasDelivery(String folder, String deliveryId) throws IOException {
-        return ask(request(TransferRequests.HAS_DELIVERY)
-                        .text(user)
-                        .text(folder)
-                        .text(deliveryId))
+        return ask(StoreCall.HAS_DELIVERY.request().text(user).text(folder).text(deliveryId))
                 .flag();
     }
 
@@ -219,7 +209,7 @@ public final class UserMail {
     }
 
     public boolean hasMemos(String prefix) throws IOException {
-        return !ask(request(TransferRequests.MEMOS).text(table).text(prefix).text(prefix))
+        return !ask(StoreCall.MEMO_PAGE.request().text(table).text(prefix).text(prefix))
                 .atEnd();
     }
 
@@ -228,14 +218,14 @@ public final class UserMail {
         String from = prefix;
         while (true) {
             ByteReader in =
-                    ask(request(TransferRequests.MEMOS).text(table).text(prefix).text(from));
+                    ask(StoreCall.MEMO_PAGE.request().text(table).text(prefix).text(from));
             int count = 0;
             for (; !in.atEnd(); count++) {
                 String key = in.text();
                 each.accept(key, in.text());
                 from = key + '\0';
             }
-            if (count < TransferRequests.PAGE_ITEMS && in.position() < TransferRequests.PAGE_BYTES) {
+            if (count < StoreCall.PAGE_ITEMS && in.position() < StoreCall.PAGE_BYTES) {
                 return;
             }
         }
@@ -278,50 +268,33 @@ public final class UserMail {
     public <R> R execute(Action<R> action) throws IOException {
         CommandId last = Objects.requireNonNullElseGet(idle.poll(), () -> new CommandId(UUID.randomUUID(), 0, 0));
         CommandId id = new CommandId(last.session(), last.number() + 1, last.number());
-        R result = (R) ApplyResult.decode(
-                repeat(again -> owner.execute(id, action, again)).blob());
+        R result =
+                (R) ApplyResult.decode(repeat(() -> owner.execute(id, action)).blob());
         idle.add(id);
         return result;
     }
 
-    private static ByteWriter request(int kind) {
-        return new ByteWriter().octet(kind);
-    }
-
     ByteReader ask(ByteWriter written) throws IOException {
         byte[] request = written.done();
-        return repeat(again -> owner.call(request, again));
+        return repeat(() -> owner.call(request));
     }
 
-    private ByteReader repeat(Attempt attempt) throws IOException {
-        long begun = System.nanoTime();
-        for (boolean again = false; true; again = true) {
-            Exception failure;
-            try {
-                ByteReader in = new ByteReader(attempt.make(again));
-                if (in.flag()) {
-                    return in;
-                }
-                failure = new StoreException(StoreException.Kind.valueOf(in.text()), in.text());
-            } catch (IOException e) {
-                failure = e;
-            }
-            if (!isTemporary(failure)
-                    || System.nanoTime() - begun >= patience.toNanos()
-                    || Thread.currentThread().isInterrupted()) {
-                throw new IOException(failure.getMessage(), failure);
-            }
-            if (again) {
-                LockSupport.parkNanos(PAUSE.toNanos());
-            }
+    private ByteReader repeat(OwnerWait.Attempt<byte[]> attempt) throws IOException {
+        try {
+            return ownerWait.run(true, () -> StoreAnswers.result(attempt.make(), UserMail::isTemporary));
+        } catch (StoreException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (OwnerUnavailableException e) {
+            throw e.getCause().getCause() instanceof StoreException refusal
+                    ? new IOException(e.getMessage(), refusal)
+                    : e;
         }
     }
 
-    /// Whether a request that has failed this way may succeed later.
-    public static boolean isTemporary(Exception failure) {
-        return !(failure instanceof StoreException refusal)
-                || EnumSet.of(StoreException.Kind.NOT_OPEN, StoreException.Kind.UNKNOWN, StoreException.Kind.OVERLOADED)
-                        .contains(refusal.kind());
+    /// Whether a request that was refused this way may succeed later.
+    public static boolean isTemporary(StoreException refusal) {
+        return EnumSet.of(StoreException.Kind.NOT_OPEN, StoreException.Kind.UNKNOWN, StoreException.Kind.OVERLOADED)
+                .contains(refusal.kind());
     }
 
     /// A body whose beginning is here.
@@ -338,10 +311,9 @@ public final class UserMail {
 
         private InputStream piece() throws IOException {
             if (piece.available() == 0 && fetched < message.size) {
-                piece = new ByteArrayInputStream(ask(request(TransferRequests.BODIES)
-                                .number(message.bodyId)
-                                .number(fetched))
-                        .blob());
+                piece = new ByteArrayInputStream(
+                        ask(StoreCall.BODY_PAGE.request().number(message.bodyId).number(fetched))
+                                .blob());
                 fetched += piece.available();
             }
             return piece;

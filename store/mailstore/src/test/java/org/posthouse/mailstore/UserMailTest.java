@@ -16,11 +16,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calls.OwnerWait;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mailstore.Action.ImportFolder;
 import org.posthouse.mailstore.index.Hashes;
 import org.posthouse.mailstore.index.Keys;
 import org.posthouse.mailstore.index.Rows;
+import org.posthouse.mailstore.remote.StoreAnswers;
 
 class UserMailTest {
     private static final Action.Stamp THEN = new Action.Stamp(1_000_000, -300);
@@ -32,11 +35,11 @@ class UserMailTest {
     void compressedBodiesTakeLessOfTheLogAndReadTheSame() throws IOException {
         try (StoreFixture at = new StoreFixture(folder)) {
             AtomicLong sent = new AtomicLong();
-            UserMail.Owner owner = (request, _) -> {
+            UserMail.Owner owner = request -> {
                 sent.addAndGet(request.length);
-                return TransferRequests.answer(at.store, request);
+                return StoreAnswers.answer(at.store, request);
             };
-            UserMail mail = new UserMail(owner, USER, USER, Duration.ofMinutes(1));
+            UserMail mail = new UserMail(owner, USER, USER, new OwnerWait(Background.system(), Duration.ofMinutes(1)));
             mail.compressBodies();
             // The first two do not shrink, nor does the last piece of the third.
             List<byte[]> bodies = Stream.of(0, 3, (256 << 10) + 1, 200_000, 2_500_000)
@@ -80,17 +83,18 @@ class UserMailTest {
     @Test
     void everyAnswerLostOnceAndEachMessageIsThereOnce() throws IOException {
         try (StoreFixture at = new StoreFixture(folder)) {
+            AtomicLong attempts = new AtomicLong();
             UserMail mail = new UserMail(
-                    (request, again) -> {
-                        byte[] answer = TransferRequests.answer(at.store, request);
-                        if (!again) {
+                    request -> {
+                        byte[] answer = StoreAnswers.answer(at.store, request);
+                        if (attempts.incrementAndGet() % 2 == 1) {
                             throw new IOException("the owner died");
                         }
                         return answer;
                     },
                     USER,
                     USER,
-                    Duration.ofMinutes(1));
+                    new OwnerWait(Background.system(), Duration.ofMinutes(1)));
             Flags flags = Flags.ofNames(List.of("\\Seen", "$Work"));
             List<byte[]> bodies =
                     Stream.of(10, 0, 256 << 10, 2_500_000, 99).map(byte[]::new).toList();

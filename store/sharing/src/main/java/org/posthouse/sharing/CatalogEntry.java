@@ -5,6 +5,7 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.Memos;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// A mailbox that others than its owner may see.
 ///

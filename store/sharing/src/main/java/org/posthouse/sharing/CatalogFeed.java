@@ -12,13 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Epoch;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
@@ -27,6 +25,7 @@ import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.MailboxRow;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// Tells other nodes what one virtual server shares, for one epoch. Each node keeps a poll open, which returns when a
 /// shared mailbox was touched. The next poll acknowledges the answer.
@@ -45,11 +44,12 @@ final class CatalogFeed {
     static final Duration POLL_MAX = Duration.ofSeconds(20);
 
     private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
-    private static final long WAIT_SLICE_NANOS = 100_000_000;
+    private static final Duration WAIT_SLICE = Duration.ofMillis(100);
     private static final int REMOVED_MAX = 10_000;
 
     private final String server;
     private final ServerMap servers;
+    private final Background background;
     private final MailStore store;
     private final Epoch epoch;
     private final MailStore.Watch watch;
@@ -61,10 +61,10 @@ final class CatalogFeed {
     private volatile boolean closed;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition acknowledged = lock.newCondition();
+    private CompletableFuture<Void> acknowledged = new CompletableFuture<>();
     private final NavigableMap<Long, Item> byVersion = new TreeMap<>();
     private final Map<Long, Long> followers = new HashMap<>(); // the version that each has
-    private long id = ThreadLocalRandom.current().nextLong();
+    private long id;
     private long version;
     private long lastChange;
     private int removed;
@@ -77,6 +77,8 @@ final class CatalogFeed {
     CatalogFeed(String server, ServerMap servers, MailStore store, Epoch epoch) {
         this.server = server;
         this.servers = servers;
+        this.background = servers.node().background();
+        this.id = servers.node().random().nextLong();
         this.store = store;
         this.epoch = epoch;
         this.watch = store.watches().rows(this::touched, () -> {
@@ -115,17 +117,18 @@ final class CatalogFeed {
         long follower = in.fixed64();
         long feed = in.fixed64();
         long since = in.number();
-        long end = System.nanoTime() + POLL_MAX.toNanos();
+        long end = background.nanos() + POLL_MAX.toNanos();
         for (boolean first = true; ; first = false) {
             CompletableFuture<Void> next = signal.get();
             lock.lock();
             try {
                 if (first) {
                     followers.put(follower, feed == id ? since : 0);
-                    acknowledged.signalAll();
+                    acknowledged.complete(null);
+                    acknowledged = new CompletableFuture<>();
                 }
                 refresh();
-                if (feed != id || version > since || System.nanoTime() - end > 0) {
+                if (feed != id || version > since || background.nanos() - end > 0) {
                     answer(feed != id, since, out);
                     return;
                 }
@@ -133,10 +136,8 @@ final class CatalogFeed {
                 lock.unlock();
             }
             // All polls check at the same moment, which wakes an idle node once.
-            long untilCheck = CHECK_EVERY.toNanos() - Math.floorMod(System.nanoTime(), CHECK_EVERY.toNanos());
-            Void _ = next.copy()
-                    .completeOnTimeout(null, untilCheck, TimeUnit.NANOSECONDS)
-                    .join();
+            long untilCheck = CHECK_EVERY.toNanos() - Math.floorMod(background.nanos(), CHECK_EVERY.toNanos());
+            background.await(next, Duration.ofNanos(untilCheck));
         }
     }
 
@@ -166,17 +167,28 @@ final class CatalogFeed {
             long wanted = lastChange;
             long left = Patience.BRIEF.toNanos();
             while (left > 0 && followers.values().stream().anyMatch(has -> has < wanted)) {
-                // In slices, so that a pause of this process does not count against the followers.
-                left -= WAIT_SLICE_NANOS - Math.max(0, acknowledged.awaitNanos(WAIT_SLICE_NANOS));
+                left -= awaitAcknowledgement();
             }
             followers.values().removeIf(has -> has < wanted);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         } catch (StoreException _) {
             // The change is committed, and the next owner's feed has it.
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Waits without the lock, and returns the nanoseconds waited. It counts one slice at most, so that a pause of this
+    /// process does not count against the followers.
+    private long awaitAcknowledgement() {
+        CompletableFuture<Void> next = acknowledged;
+        long begun = background.nanos();
+        lock.unlock();
+        try {
+            background.await(next, WAIT_SLICE);
+        } finally {
+            lock.lock();
+        }
+        return Math.min(background.nanos() - begun, WAIT_SLICE.toNanos());
     }
 
     private void refresh() {

@@ -6,9 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
@@ -21,9 +19,10 @@ final class CatalogFollower {
 
     private final PeerServer server;
     private final ClusterStores stores;
-    private final long id = ThreadLocalRandom.current().nextLong();
-    private final CompletableFuture<Void> loaded =
-            new CompletableFuture<Void>().completeOnTimeout(null, Patience.BRIEF.toMillis(), TimeUnit.MILLISECONDS);
+    private final long id;
+    private final Background background;
+    private final long begunNanos;
+    private final CompletableFuture<Void> loaded = new CompletableFuture<>();
     private volatile ShareCatalog catalog = new ShareCatalog(false);
     private long feed;
     private long version;
@@ -31,11 +30,17 @@ final class CatalogFollower {
     CatalogFollower(PeerServer server, ClusterStores stores) {
         this.server = server;
         this.stores = stores;
+        this.id = stores.servers().node().random().nextLong();
+        this.background = stores.servers().node().background();
+        this.begunNanos = background.nanos();
     }
 
     /// Waits only in the first second after this node has learned of the server.
     ShareCatalog catalog() {
-        Void _ = loaded.join();
+        if (!loaded.isDone()) {
+            background.await(loaded, Patience.BRIEF.minusNanos(background.nanos() - begunNanos));
+            loaded.complete(null);
+        }
         return catalog;
     }
 
@@ -49,7 +54,7 @@ final class CatalogFollower {
             } catch (RuntimeException e) {
                 LOG.error("Failed to follow what {} shares, will start over; please report this", server.name(), e);
                 feed = 0;
-                LockSupport.parkNanos(Patience.FAILOVER.toNanos());
+                background.sleep(Patience.FAILOVER);
             }
         }
     }

@@ -7,6 +7,7 @@ import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.StoreSource;
 import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.remote.StoreCall;
 
 /// Finds mailboxes and bodies by their numbers on any server, for one [ClusterStore].
 final class ClusterNumbers extends ObjectNumbers {

@@ -26,6 +26,7 @@ import org.posthouse.mailstore.ObjectNumbers;
 import org.posthouse.mailstore.UserData;
 import org.posthouse.mailstore.derived.Summaries;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.remote.StoreCodec;
 import org.posthouse.mailstore.views.Changes;
 import org.posthouse.mailstore.views.MailboxView;
 import org.posthouse.mailstore.views.Watches;

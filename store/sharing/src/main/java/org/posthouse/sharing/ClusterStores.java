@@ -1,6 +1,5 @@
 package org.posthouse.sharing;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,18 +9,18 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.posthouse.link.LinkService;
+import org.posthouse.feature.Feature;
+import org.posthouse.link.call.Offer;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// A node's way to the mail of all virtual servers, and its answers to other nodes. A cluster with one virtual server
 /// runs none of it.
-public final class ClusterStores implements AutoCloseable {
-    /// Of the link service.
-    public static final String KIND = "store";
-
+public final class ClusterStores implements Feature, AutoCloseable {
     private static final int TAGS = (1 << 15) - 1;
 
     private final ServerMap servers;
@@ -29,30 +28,29 @@ public final class ClusterStores implements AutoCloseable {
     private final RemoteWatchers watchers = new RemoteWatchers();
     private final RemoteCache cache = new RemoteCache();
     private final AtomicLong foldersVersion = new AtomicLong();
-    private final Departures departures = new Departures(foldersVersion::incrementAndGet);
+    private final Departures departures;
     private final Map<String, FolderTrees> trees = new ConcurrentHashMap<>();
     private volatile List<PeerServer> remotes = List.of(); // by name; written under this
     private int tagsGiven; // under this
     private boolean closed; // under this
 
-    /// What a server's owner does for a call. It must bear repeating, since a call is retried across a failover. Its
-    /// answer goes out once the owner's gate has confirmed it; a [StoreException] reaches the caller.
-    @FunctionalInterface
-    public interface Handler {
-        void answer(MailStore store, ByteReader arguments, ByteWriter result) throws IOException;
-    }
-
     public ClusterStores(ServerMap servers) {
         this.servers = servers;
         this.service = new StoreCallService(servers);
+        this.departures = new Departures(servers.node().background(), foldersVersion::incrementAndGet);
     }
 
-    /// To be offered to nodes as [#KIND].
-    public LinkService service() {
-        return service;
+    @Override
+    public List<Offer> calls() {
+        return List.of(StoreCallService.CALL.answeredBy((_, request) -> service.answer(request)));
     }
 
-    /// Follows the servers that there are now. To be called when the cluster's image has changed; returns at once.
+    @Override
+    public void start() {
+        servers.node().onImage(_ -> follow());
+    }
+
+    /// Follows the servers that there are now. Returns at once.
     public synchronized void follow() {
         service.review();
         SortedSet<String> names = closed || servers.names().size() < 2 ? new TreeSet<>() : servers.names();
@@ -99,7 +97,7 @@ public final class ClusterStores implements AutoCloseable {
     /// Offers a topic for [#ask].
     ///
     /// @param byServer the handler for a virtual server that this node owns
-    public void register(String topic, Function<String, Handler> byServer) {
+    public void register(String topic, Function<String, StoreCall.Handler> byServer) {
         service.register(topic, byServer);
     }
 
@@ -141,7 +139,7 @@ public final class ClusterStores implements AutoCloseable {
                         mailbox, mailbox.id(), mailbox.name(), mailbox.acl().forOutsiders());
     }
 
-    /// As [ServerMap#administered].
+    /// See [ServerMap#administered].
     public List<String> administered(String user) {
         return servers.administered(user);
     }

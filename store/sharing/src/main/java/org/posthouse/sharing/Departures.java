@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.posthouse.jobs.Background;
 import org.posthouse.mailstore.Mailbox;
 
 /// Shared mailboxes that have left one virtual server and are not in the catalog of the next yet. They stay listed, or
@@ -12,19 +13,21 @@ final class Departures {
     private static final Duration LISTED_FOR = Duration.ofMinutes(1);
 
     private final Map<Long, Departure> byNumber = new ConcurrentHashMap<>();
+    private final Background background;
     private final Runnable changed;
 
     /// @param mailbox with a transient id
     record Departure(String server, Mailbox mailbox, Map<String, String> settings, long untilNanos) {}
 
     /// @param changed called when some have expired
-    Departures(Runnable changed) {
+    Departures(Background background, Runnable changed) {
+        this.background = background;
         this.changed = changed;
     }
 
     void left(String server, Mailbox mailbox, Map<String, String> settings) {
         byNumber.put(
-                mailbox.number(), new Departure(server, mailbox, settings, System.nanoTime() + LISTED_FOR.toNanos()));
+                mailbox.number(), new Departure(server, mailbox, settings, background.nanos() + LISTED_FOR.toNanos()));
     }
 
     void arrived(long number) {
@@ -32,7 +35,7 @@ final class Departures {
     }
 
     Collection<Departure> current() {
-        if (byNumber.values().removeIf(each -> System.nanoTime() - each.untilNanos > 0)) {
+        if (byNumber.values().removeIf(each -> background.nanos() - each.untilNanos > 0)) {
             changed.run();
         }
         return byNumber.values();

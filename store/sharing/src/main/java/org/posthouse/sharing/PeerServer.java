@@ -5,16 +5,14 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
+import org.posthouse.calls.OwnerWait;
+import org.posthouse.jobs.Background;
 import org.posthouse.link.Link;
 import org.posthouse.link.LinkStream;
-import org.posthouse.link.Opening;
 import org.posthouse.mailstore.Action;
 import org.posthouse.mailstore.CommandId;
 import org.posthouse.mailstore.StoreException;
@@ -22,6 +20,9 @@ import org.posthouse.mailstore.apply.ActionCodec;
 import org.posthouse.mailstore.apply.ApplyResult;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.remote.StoreAnswers;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +34,6 @@ final class PeerServer {
 
     static final long ID_MASK = (1L << TAG_SHIFT) - 1;
 
-    private static final Opening OPENING = new Opening(ClusterStores.KIND, new TreeMap<>());
-    private static final Duration RETRY_AFTER = Duration.ofMillis(50);
     private static final Duration PAUSE_MIN = Duration.ofMillis(100);
     private static final Duration PAUSE_MAX = Duration.ofMillis(500);
 
@@ -44,6 +43,7 @@ final class PeerServer {
     private final String name;
     private final long tag;
     private final ServerMap servers;
+    private final Background background;
     private final StoreCallService local;
     private final CatalogFollower follower;
     private final AtomicLong generation = new AtomicLong(-1);
@@ -56,12 +56,13 @@ final class PeerServer {
         this.name = name;
         this.tag = tag;
         this.servers = servers;
+        this.background = servers.node().background();
         this.local = local;
         this.follower = new CatalogFollower(this, stores);
     }
 
     void start() {
-        Thread.ofVirtual().name("catalog of " + name).start(follower::run);
+        background.start("catalog of " + name, follower::run);
     }
 
     void close() {
@@ -84,8 +85,8 @@ final class PeerServer {
     /// Between attempts in the background; longer the longer the server has been down.
     void pause() {
         Long since = silentSince.get();
-        long down = since == null ? 0 : System.nanoTime() - since;
-        LockSupport.parkNanos(Math.clamp(down / 10, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos()));
+        long down = since == null ? 0 : background.nanos() - since;
+        background.sleep(Duration.ofNanos(Math.clamp(down / 10, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos())));
     }
 
     boolean isClosed() {
@@ -104,7 +105,7 @@ final class PeerServer {
         return follower.catalog();
     }
 
-    /// For what bears repeating.
+    /// Makes a call that is safe to repeat.
     ByteReader call(String topic, ByteWriter arguments) {
         return call(topic, arguments, false);
     }
@@ -113,7 +114,11 @@ final class PeerServer {
     Object execute(CommandId command, Action<?> action, Duration deadline) {
         boolean own = command.session().equals(CommandId.NONE.session());
         CommandId spare = own ? spareCommands.poll() : null;
-        CommandId used = !own ? command : spare != null ? spare : new CommandId(UUID.randomUUID(), 1, 0);
+        CommandId used = !own
+                ? command
+                : spare != null
+                        ? spare
+                        : new CommandId(CommandId.newSession(servers.node().random()), 1, 0);
         ByteWriter arguments = new ByteWriter();
         StoreCodec.command(arguments, used);
         byte[] all = ActionCodec.encode(action).behind(arguments.number(deadline.toMillis()));
@@ -128,40 +133,39 @@ final class PeerServer {
     private ByteReader call(String topic, ByteWriter arguments, boolean changes) {
         byte[] request = request(topic, arguments);
         boolean brief = Patience.isBrief() && !changes;
-        long now = System.nanoTime();
+        long now = background.nanos();
         Long silent = silentSince.get();
         long end = brief
                 ? now + (silent == null ? Patience.BRIEF.toNanos() : 0)
                 : (silent == null ? now : silent) + Patience.FAILOVER.toNanos();
-        String reason = "it is down";
-        boolean tried = false;
-        while (end - System.nanoTime() > 0) {
-            tried = true;
-            try {
-                return attempt(request, end);
-            } catch (IOException e) {
-                reason = e.getMessage();
-                lost(now, reason);
-            }
-            if (brief) {
-                break;
-            }
-            LockSupport.parkNanos(RETRY_AFTER.toNanos());
+        if (end - now <= 0) {
+            throw Patience.exhausted(name, "it is down", false);
         }
-        throw Patience.exhausted(name, reason, changes && tried);
+        try {
+            return new OwnerWait(background, Duration.ofNanos(brief ? 0 : end - now)).run(true, () -> {
+                try {
+                    return attempt(request, end);
+                } catch (IOException e) {
+                    lost(now, e.getMessage());
+                    throw e;
+                }
+            });
+        } catch (IOException e) {
+            throw Patience.exhausted(name, e.getMessage(), changes);
+        }
     }
 
     /// One attempt at the long poll of a [CatalogFollower].
     ByteReader poll(ByteWriter arguments) {
         try {
-            long end = System.nanoTime()
+            long end = background.nanos()
                     + CatalogFeed.POLL_MAX.plus(Patience.FAILOVER).toNanos();
             return attempt(request(StoreCallService.CATALOG, arguments), end);
         } catch (IOException e) {
             if (!servers.names().contains(name)) { // also when this node stops
                 close();
             }
-            lost(System.nanoTime(), e.getMessage());
+            lost(background.nanos(), e.getMessage());
             throw Patience.exhausted(name, e.getMessage(), false);
         }
     }
@@ -175,15 +179,8 @@ final class PeerServer {
         if (closed) {
             throw replaced();
         }
-        ByteReader reply = new ByteReader(servers.owned(name).isPresent() ? local.answer(request) : send(request, end));
-        if (!reply.flag()) {
-            StoreException refusal = new StoreException(StoreException.Kind.valueOf(reply.text()), reply.text());
-            boolean ownerLost = refusal.kind() == StoreException.Kind.NOT_OPEN && !refusal.isMoving();
-            if (ownerLost || refusal.kind() == StoreException.Kind.UNKNOWN) {
-                throw new IOException(refusal.getMessage(), refusal);
-            }
-            throw refusal;
-        }
+        byte[] answer = servers.owned(name).isPresent() ? local.answer(request) : send(request, end);
+        ByteReader reply = StoreAnswers.result(answer, PeerServer::ownerLost);
         long now = reply.number();
         if (!generation.compareAndSet(-1, now) && generation.get() != now) {
             close();
@@ -200,20 +197,24 @@ final class PeerServer {
         return new StoreException(StoreException.Kind.NOT_OPEN, "the server of this mailbox was removed or recovered");
     }
 
+    /// A move is not waited for here: the session must look up where the mailbox has gone.
+    private static boolean ownerLost(StoreException refusal) {
+        return refusal.kind() == StoreException.Kind.UNKNOWN
+                || (refusal.kind() == StoreException.Kind.NOT_OPEN && !refusal.isMoving());
+    }
+
     private byte[] send(byte[] request, long end) throws IOException {
         Link owner = servers.owner(name).orElseThrow(() -> new IOException("no link to its owner"));
-        LinkStream stream = owner.open(OPENING, request);
-        calls.put(stream, owner);
-        try (stream) {
-            cancelIfStale(stream, owner);
-            stream.readTimeout(Duration.ofNanos(Math.max(end - System.nanoTime(), ANSWER_WAIT_MIN.toNanos())));
-            byte[] reply = stream.input().readAllBytes();
-            if (reply.length == 0) {
-                throw new IOException("its owner ended the call");
-            }
-            return reply;
+        Duration timeout = Duration.ofNanos(Math.max(end - background.nanos(), ANSWER_WAIT_MIN.toNanos()));
+        AtomicReference<LinkStream> underWay = new AtomicReference<>();
+        try {
+            return StoreCallService.CALL.within(timeout).ask(owner, request, Map.of(), stream -> {
+                underWay.set(stream);
+                calls.put(stream, owner);
+                cancelIfStale(stream, owner);
+            });
         } finally {
-            calls.remove(stream);
+            Optional.ofNullable(underWay.get()).ifPresent(calls::remove);
         }
     }
 
@@ -221,7 +222,7 @@ final class PeerServer {
     private void lost(long since, String reason) {
         if (silentSince.compareAndSet(null, since)) {
             LOG.debug("{} does not answer: {}", name, reason);
-            Thread.ofVirtual().name("probe of " + name).start(this::probe);
+            background.start("probe of " + name, this::probe);
         }
     }
 
@@ -229,7 +230,7 @@ final class PeerServer {
         byte[] ping = request(StoreCall.PING.name(), new ByteWriter());
         while (!closed && silentSince.get() != null) {
             try {
-                ByteReader _ = attempt(ping, System.nanoTime() + Patience.FAILOVER.toNanos());
+                ByteReader _ = attempt(ping, background.nanos() + Patience.FAILOVER.toNanos());
             } catch (IOException | StoreException _) {
                 pause();
             }

@@ -8,6 +8,8 @@ import java.util.stream.LongStream;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// Rows that were just read from another server. Who wants the body or number of one will want those of the next, so
 /// they are fetched in batches.

@@ -1,6 +1,5 @@
 package org.posthouse.sharing;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -15,14 +14,12 @@ import org.posthouse.mailstore.KeptBody;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.StoreException;
 import org.posthouse.mailstore.index.ByteReader;
-import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// The bodies of another server. Opening fetches the head of a body, which for most is all of it; the rest comes in
 /// parts as it is read.
 final class RemoteBodies extends Bodies {
-    private static final int HEAD_BYTES = 64 << 10;
-    private static final int BATCH_BYTES = 1 << 20;
-    private static final int PART_BYTES = 1 << 20;
     private static final int BATCH_BODIES_MAX = 256;
 
     private final RemoteStore store;
@@ -60,29 +57,6 @@ final class RemoteBodies extends Bodies {
             heads.put(wanted.get(i), new Head(in.number(), ByteBuffer.wrap(in.blob())));
         }
         return heads;
-    }
-
-    /// Answers for the first body, and for as many more as fit and can be read.
-    static void serveHeads(MailStore store, ByteReader in, ByteWriter out) throws IOException {
-        long[] ids = StoreCodec.ids(in);
-        LongFunction<MailStore.Body> bodies = store.bodies().opener(ids);
-        for (int i = 0; i < ids.length && out.length() < BATCH_BYTES; i++) {
-            try (MailStore.Body body = bodies.apply(ids[i])) {
-                byte[] head = body.stream(0, HEAD_BYTES).readAllBytes();
-                out.number(body.length()).blob(head);
-            } catch (StoreException e) {
-                if (i == 0) {
-                    throw e;
-                }
-                return;
-            }
-        }
-    }
-
-    static void servePart(MailStore store, ByteReader in, ByteWriter out) throws IOException {
-        try (MailStore.Body body = store.bodies().open(in.number())) {
-            out.blob(body.stream(in.number(), PART_BYTES).readAllBytes());
-        }
     }
 
     @Override

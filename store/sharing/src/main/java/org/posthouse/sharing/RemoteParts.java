@@ -13,6 +13,8 @@ import org.posthouse.mailstore.derived.Summaries;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.ReadMarks;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 
 /// The smaller parts of a [RemoteStore].
 final class RemoteParts {

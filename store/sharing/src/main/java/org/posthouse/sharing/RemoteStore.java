@@ -21,6 +21,8 @@ import org.posthouse.mailstore.derived.Summaries;
 import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.MessageRow;
+import org.posthouse.mailstore.remote.StoreCall;
+import org.posthouse.mailstore.remote.StoreCodec;
 import org.posthouse.mailstore.views.Changes;
 import org.posthouse.mailstore.views.MailboxView;
 

@@ -9,7 +9,6 @@ import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.apply.ActionCodec;
 import org.posthouse.mailstore.index.ByteReader;
-import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.views.Changes;
 import org.posthouse.mailstore.views.MailboxView;
@@ -31,13 +30,7 @@ final class RemoteView implements MailboxView {
         this.uidNext = uidNext;
     }
 
-    static void encode(ByteWriter out, MailboxView view) {
-        out.number(view.size()).number(view.highestModSeq()).number(view.uidNext());
-        for (int i = 0; i < view.size(); i++) {
-            ActionCodec.flags(out.number(view.uid(i)).number(view.modSeq(i)), view.flags(i));
-        }
-    }
-
+    /// Reads what [StoreCodec#view] has written.
     static RemoteView decode(ByteReader in) {
         int count = in.count();
         RemoteView view = new RemoteView(count, in.number(), in.number());

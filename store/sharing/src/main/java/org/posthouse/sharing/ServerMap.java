@@ -3,33 +3,103 @@ package org.posthouse.sharing;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.MailSettings;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.Witness;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.link.Link;
 import org.posthouse.mailstore.MailStore;
 
-/// What [ClusterStores] needs to know of the cluster. Servers have the names of their storage groups. Every method
-/// returns at once.
-public interface ServerMap {
-    /// All virtual servers; none while sharing cannot cross them.
-    SortedSet<String> names();
+/// Where users and virtual servers are, and who shares with whom, as a node's image has it. Servers have the names of
+/// their storage groups. Every method returns at once.
+public class ServerMap {
+    /// The property of the resource `imap` that lists who administers the mailboxes under `Shared/`.
+    public static final String SHARED_ADMINISTRATORS = "shared-administrators";
 
-    /// The server that holds a user's mail, if it is one of [#names].
-    Optional<String> serverOf(String user);
+    private final LocalNode node;
+    private final UnaryOperator<MailStore> served;
 
-    /// A server's store, if this node owns it.
-    Optional<MailStore> owned(String server);
+    /// @param served wraps a store as this node's own sessions have it
+    public ServerMap(LocalNode node, UnaryOperator<MailStore> served) {
+        this.node = node;
+        this.served = served;
+    }
 
-    /// The link to a server's owner, if that is another node and the link is up.
-    Optional<Link> owner(String server);
+    LocalNode node() {
+        return node;
+    }
+
+    private static boolean crosses(ClusterImage image) {
+        return image.featureLevel() >= ClusterImage.ORGANISATION_LEVEL;
+    }
+
+    /// Returns all virtual servers, or none while sharing cannot cross them.
+    public SortedSet<String> names() {
+        ClusterImage image = node.image();
+        return crosses(image) && !Witness.is(image, node.name()) && !node.stopped()
+                ? new TreeSet<>(image.virtualServers().keySet())
+                : new TreeSet<>();
+    }
+
+    /// Returns the server that holds a user's mail, if it is one of [#names].
+    public Optional<String> serverOf(String user) {
+        ClusterImage image = node.image();
+        DirectoryImage directory = image.directory();
+        return Optional.ofNullable(directory.users().get(directory.currentAddress(user)))
+                .map(DirectoryImage.User::virtualServer)
+                .filter(server -> crosses(image) && image.virtualServers().containsKey(server));
+    }
+
+    /// A server that was taken offline keeps its owner, but serves nobody.
+    private Optional<VirtualServer> wanted(String server) {
+        return Optional.ofNullable(node.image().virtualServers().get(server)).filter(VirtualServer::wanted);
+    }
+
+    /// Returns a server's store if this node owns it.
+    public Optional<MailStore> owned(String server) {
+        return wanted(server).flatMap(_ -> node.store(server)).map(served);
+    }
+
+    /// Returns the link to a server's owner, if that is another node and the link is up.
+    Optional<Link> owner(String server) {
+        return wanted(server).flatMap(VirtualServer::opened).flatMap(opened -> node.link(opened.node()));
+    }
 
     /// Whether grants to `anyone` and to lists reach the users of other servers.
-    boolean grantsReachCluster();
+    public boolean grantsReachCluster() {
+        return node.image().settings().get(MailSettings.GRANT_SCOPE).equals("cluster");
+    }
 
-    /// The servers on which a user administers the mailboxes under `Shared/`.
-    List<String> administered(String user);
+    /// Returns the servers on which a user administers the mailboxes under `Shared/`.
+    public List<String> administered(String user) {
+        return node.image().virtualServers().values().stream()
+                .filter(server -> server.resources().values().stream()
+                        .filter(resource -> resource.type().equals("imap"))
+                        .map(resource -> resource.properties().getOrDefault(SHARED_ADMINISTRATORS, ""))
+                        .flatMap(addresses -> Stream.of(addresses.split(",")))
+                        .flatMap(address -> Addresses.canonical(address).stream())
+                        .anyMatch(user::equals))
+                .map(VirtualServer::name)
+                .toList();
+    }
 
-    /// The owners on a server whose mailboxes are all shared, whatever their access control lists say.
-    List<String> teams(String server);
+    /// Returns the owners on a server whose mailboxes are all shared, whatever their access control lists say.
+    public List<String> teams(String server) {
+        DirectoryImage directory = node.image().directory();
+        return directory.delegations().keySet().stream()
+                .filter(address -> directory.isTeam(address)
+                        && directory.users().get(address).virtualServer().equals(server))
+                .toList();
+    }
 
-    /// A different object whenever users' names or [#teams] may have changed.
-    Object directoryVersion();
+    /// Returns a different object whenever users' names or [#teams] may have changed.
+    public Object directoryVersion() {
+        return node.image().directory();
+    }
 }

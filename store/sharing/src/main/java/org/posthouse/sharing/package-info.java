@@ -1,7 +1,8 @@
 /// Reaches the mail of other virtual servers, so that sharing does not end at a server's border
 /// (docs/design/sharing.md).
 ///
-/// **On disk**: nothing. From feature level 18 on, nodes talk over the link service `store`.
+/// **On disk**: nothing. From feature level 18 on, nodes talk over the call `store`. [MailTransfers] carries
+/// imports, exports and restores.
 ///
 /// **Promises**: a remote read is confirmed by the remote owner's gate; a remote change happens once, however often
 /// it is retried; listing never waits for a server that is down; a message is stored at its target before it is

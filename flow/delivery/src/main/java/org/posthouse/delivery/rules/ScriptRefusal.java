@@ -1,5 +1,7 @@
 package org.posthouse.delivery.rules;
 
+import org.posthouse.link.call.CallRefusedException;
+
 /// A change to scripts that is not allowed. The message is for the user.
 public final class ScriptRefusal extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -28,5 +30,17 @@ public final class ScriptRefusal extends RuntimeException {
 
     public Reason reason() {
         return reason;
+    }
+
+    /// Returns this refusal in the form that calls and operations report.
+    public CallRefusedException forCaller() {
+        CallRefusedException.Reason general =
+                switch (reason) {
+                    case NOT_FOUND -> CallRefusedException.Reason.NOT_FOUND;
+                    case INVALID_SCRIPT, INVALID_NAME, TOO_LARGE -> CallRefusedException.Reason.INVALID;
+                    case TOO_MANY, OVER_QUOTA, ALREADY_EXISTS, ACTIVE, UNAVAILABLE ->
+                        CallRefusedException.Reason.CONFLICT;
+                };
+        return new CallRefusedException(general, getMessage(), this);
     }
 }

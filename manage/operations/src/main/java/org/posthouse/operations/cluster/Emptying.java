@@ -1,6 +1,7 @@
 package org.posthouse.operations.cluster;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.VirtualServer;
 import org.posthouse.cluster.change.Command;
@@ -23,7 +25,6 @@ import org.posthouse.operations.Invocation;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.TransferClient;
 import org.posthouse.services.flow.QueueService;
-import org.posthouse.services.store.TransferService;
 import org.posthouse.transport.QueueView;
 import org.posthouse.transport.QueueView.Filter;
 import org.posthouse.wire.LogText;
@@ -131,8 +132,8 @@ record Emptying(Invocation call, String name, SpreadOptions options) {
     private Optional<String> queued(ClusterImage image) throws IOException {
         var all = new Filter(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         List<QueueView.Message> listed = QueueService.read(call.control()
-                        .own(TransferService.node(image, name))
-                        .call(QueueService.list(all, QUEUE_LISTED_MAX), new byte[0], TransferService.ANSWER_WITHIN))
+                        .own(Calls.ownerOf(image, name))
+                        .call(QueueService.list(all, QUEUE_LISTED_MAX), new byte[0], Duration.ofSeconds(30)))
                 .messages();
         long count = listed.stream()
                 .filter(each -> each.virtualServer().equals(name))

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.posthouse.calls.Calls;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.http.ProblemType;
@@ -29,7 +30,6 @@ import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UnknownNameException;
 import org.posthouse.services.protocol.FeedTable;
 import org.posthouse.services.protocol.NodeFeeds;
-import org.posthouse.services.store.TransferService;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
 
@@ -188,7 +188,7 @@ public final class FeedOperations {
 
     private static List<FeedStatus> ask(Invocation call, ClusterImage image, String group, String server) {
         try {
-            String owner = TransferService.node(image, server);
+            String owner = Calls.ownerOf(image, server);
             return NodeFeeds.status(call.control().own(owner), group);
         } catch (IOException e) {
             call.tell("Cannot get the feed status of " + server + ": " + e.getMessage());

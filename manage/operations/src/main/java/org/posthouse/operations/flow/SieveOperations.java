@@ -22,6 +22,8 @@ import org.posthouse.admin.Caller;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.directory.Addresses;
 import org.posthouse.delivery.rules.AdminScript;
+import org.posthouse.delivery.rules.ScriptCalls;
+import org.posthouse.delivery.rules.ScriptCalls.Verb;
 import org.posthouse.delivery.rules.ScriptError;
 import org.posthouse.delivery.rules.ScriptRefusal;
 import org.posthouse.delivery.rules.SieveScripts;
@@ -34,8 +36,6 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.ScriptClient;
-import org.posthouse.services.store.ScriptService;
-import org.posthouse.services.store.ScriptService.Verb;
 import org.posthouse.services.text.Reports;
 import org.posthouse.services.text.TextTable;
 import org.posthouse.sieve.SieveLimits;
@@ -63,11 +63,7 @@ public final class SieveOperations {
             try {
                 return operation.run();
             } catch (ScriptRefusal e) {
-                throw switch (e.reason()) {
-                    case NOT_FOUND -> Failures.notFound(e.getMessage());
-                    case INVALID_SCRIPT, INVALID_NAME, TOO_LARGE -> Failures.invalid(e.getMessage());
-                    case TOO_MANY, OVER_QUOTA, ALREADY_EXISTS, ACTIVE, UNAVAILABLE -> Failures.refused(e.getMessage());
-                };
+                throw e.forCaller();
             }
         }
     }
@@ -211,7 +207,7 @@ public final class SieveOperations {
         public List<Listed> run(Invocation call) throws IOException {
             Optional<AdminScript> only = admin(call, owner.orElse(""), "");
             if (owner.isPresent() && only.isEmpty()) {
-                return ScriptOperation.checked(() -> of(ScriptClient.of(call.control(), owner.get())));
+                return of(ScriptClient.of(call.control(), owner.get()));
             }
             requireClusterView(call);
             ClusterImage image = call.image();
@@ -228,7 +224,7 @@ public final class SieveOperations {
         }
 
         private static List<Listed> of(ScriptClient client) throws IOException {
-            ScriptService.Reply reply = client.ask(Verb.LIST, "");
+            ScriptCalls.Reply reply = client.ask(Verb.LIST, "");
             return reply.scripts().stream()
                     .map(each -> new Listed(
                             client.user().address(),
@@ -265,7 +261,7 @@ public final class SieveOperations {
         @Override
         public Done run(Invocation call) throws IOException {
             ScriptClient client = SieveOperations.user(call, user);
-            ScriptOperation.checked(() -> client.ask(Verb.ACTIVATE, name));
+            var _ = client.ask(Verb.ACTIVATE, name);
             return new Done("Script " + name + " of " + client.user().address() + " is active");
         }
     }
@@ -275,7 +271,7 @@ public final class SieveOperations {
         @Override
         public Done run(Invocation call) throws IOException {
             ScriptClient client = SieveOperations.user(call, user);
-            ScriptOperation.checked(() -> client.ask(Verb.DEACTIVATE, ""));
+            var _ = client.ask(Verb.DEACTIVATE, "");
             return new Done("No script of " + client.user().address() + " is active");
         }
     }
@@ -291,7 +287,7 @@ public final class SieveOperations {
                 return ScriptOperation.checked(() -> call.submit(admin.get().delete(call.image())));
             }
             ScriptClient client = ScriptClient.of(call.control(), owner);
-            ScriptOperation.checked(() -> client.ask(Verb.DELETE, name));
+            var _ = client.ask(Verb.DELETE, name);
             return new Done("Script " + name + " of " + client.user().address() + " is deleted");
         }
     }

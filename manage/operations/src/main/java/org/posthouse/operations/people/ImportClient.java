@@ -22,6 +22,7 @@ import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.migration.ImportAccount;
 import org.posthouse.migration.ImportReport;
 import org.posthouse.migration.ImportRequests;
+import org.posthouse.migration.NodeImports;
 import org.posthouse.migration.RemoteServer;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -29,14 +30,13 @@ import org.posthouse.operations.Waiting;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.store.NodeImports;
-import org.posthouse.services.store.TransferService;
 import org.posthouse.wire.LogText;
 
 /// The client side of imports from old servers: asks for them, and follows them through failovers.
 final class ImportClient {
     private static final int USERS_AT_ONCE = 100;
     private static final int TRIES_MAX = 5;
+    private static final Duration OWNER_WITHIN = Duration.ofSeconds(3);
     private static final Duration TELL_EVERY = Duration.ofSeconds(2);
     private static final Duration UNREACHABLE_MAX = Duration.ofMinutes(2);
 
@@ -227,7 +227,13 @@ final class ImportClient {
         String why = "";
         try {
             OptionalLong await = awaiting ? OptionalLong.of(image.version()) : OptionalLong.empty();
-            reports = NodeImports.ask(control.own(TransferService.node(image, server)), users, await);
+            var asked = new NodeImports.Asked(
+                    server, users.stream().map(User::storedAs).toList(), await);
+            reports = control.calls()
+                    .startingFrom(image)
+                    .waiting(OWNER_WITHIN)
+                    .call(NodeImports.REPORTS, asked)
+                    .toArray(reports);
         } catch (IOException _) {
             why = "the owner does not answer";
             allAnswered = false;

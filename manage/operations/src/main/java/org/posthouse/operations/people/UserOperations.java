@@ -46,6 +46,7 @@ import org.posthouse.cluster.directory.DirectoryImage.Removed;
 import org.posthouse.cluster.directory.DirectoryImage.User;
 import org.posthouse.directory.ImportedHash;
 import org.posthouse.directory.UsageService.Figures;
+import org.posthouse.migration.ImportCalls;
 import org.posthouse.operations.Arg;
 import org.posthouse.operations.Done;
 import org.posthouse.operations.Invocation;
@@ -366,7 +367,8 @@ public final class UserOperations {
             String canonical = Accounts.address(call.control(), address);
             User user = Accounts.existing(call.image(), canonical);
             List<UidlImport.Old> old = maildrop.read(canonical);
-            UidlImport.Result result = TransferClient.carryUidls(call.control(), user, old);
+            UidlImport.Result result = TransferClient.calls(call.control())
+                    .call(ImportCalls.UIDLS, new ImportCalls.Uidls(user.address(), old));
             return new Done("Messages on the old server: " + old.size() + ". Here with their old UIDL: "
                     + result.carried() + ". Here and new to clients: " + result.others());
         }

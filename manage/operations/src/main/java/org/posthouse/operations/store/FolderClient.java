@@ -1,27 +1,24 @@
 package org.posthouse.operations.store;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.posthouse.cluster.ClusterImage;
+import org.posthouse.folders.FolderRequest;
+import org.posthouse.folders.FolderRequest.Shown;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.http.ProblemType;
+import org.posthouse.link.call.CallRefusedException;
 import org.posthouse.mail.MailboxNames;
 import org.posthouse.operations.client.ClusterControl;
 import org.posthouse.operations.client.Failures;
-import org.posthouse.services.store.FolderRequest;
-import org.posthouse.services.store.FolderRequest.Shown;
-import org.posthouse.services.store.FolderService;
-import org.posthouse.services.store.TransferService;
+import org.posthouse.sharing.FolderCalls;
 
 /// Finds public folders at the owners of their virtual servers, and has them changed.
 ///
 /// @param only the virtual server that was named; `""` for none
 record FolderClient(ClusterControl control, String only) {
-    private static final Duration OWNER_WITHIN = Duration.ofSeconds(15);
-
     /// A name as the store has it; it may be typed as mail clients show it.
     static String name(String typed) {
         return MailboxNames.canonical(typed.strip().replaceFirst("^/?(" + PublicFolders.TOP + "/)?", ""))
@@ -43,21 +40,9 @@ record FolderClient(ClusterControl control, String only) {
     List<Shown> find(String name) throws IOException {
         List<Shown> found = new ArrayList<>();
         for (String server : servers()) {
-            found.addAll(find(server, name));
+            found.addAll(ask(server, new FolderRequest.Find(name)));
         }
         return found;
-    }
-
-    /// Waits for a failover to end.
-    private List<Shown> find(String server, String name) throws IOException {
-        long endNanos = System.nanoTime() + OWNER_WITHIN.toNanos();
-        while (true) {
-            FolderService.Reply reply = tryOnce(server, new FolderRequest.Find(name));
-            if (!reply.again() || System.nanoTime() - endNanos > 0) {
-                return folders(reply);
-            }
-            ClusterControl.pause();
-        }
     }
 
     /// The one folder of a name.
@@ -92,29 +77,12 @@ record FolderClient(ClusterControl control, String only) {
         return all.getFirst();
     }
 
-    /// Asks once: a change may have been made by an owner that was lost before it said so.
-    List<Shown> change(String server, FolderRequest request) throws IOException {
-        FolderService.Reply reply = tryOnce(server, request);
-        if (reply.again()) {
-            throw Failures.of(
-                    ProblemType.UNAVAILABLE,
-                    reply.error() + "; 'posthouse folder list' shows whether the change was made");
-        }
-        return folders(reply);
-    }
-
-    private FolderService.Reply tryOnce(String server, FolderRequest request) {
+    /// Has a virtual server's owner carry out a request.
+    List<Shown> ask(String server, FolderRequest request) throws IOException {
         try {
-            return FolderService.ask(control.own(TransferService.node(control.image(), server)), server, request);
-        } catch (IOException e) {
-            return FolderService.Reply.failed(String.valueOf(e.getMessage()), true);
+            return FolderCalls.ask(control.calls(), server, request);
+        } catch (CallRefusedException e) {
+            throw Failures.of(ProblemType.FAILED, e.getMessage()); // The API has one problem type for all of these.
         }
-    }
-
-    private static List<Shown> folders(FolderService.Reply reply) throws IOException {
-        if (!reply.error().isEmpty()) {
-            throw new IOException(reply.error());
-        }
-        return reply.folders();
     }
 }

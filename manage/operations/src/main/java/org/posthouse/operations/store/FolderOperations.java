@@ -18,6 +18,8 @@ import org.posthouse.cluster.change.Command.AddAlias;
 import org.posthouse.cluster.change.Command.RemoveAlias;
 import org.posthouse.cluster.directory.DirectoryImage.Alias;
 import org.posthouse.cluster.directory.DirectoryImage.User;
+import org.posthouse.folders.FolderRequest;
+import org.posthouse.folders.FolderRequest.Shown;
 import org.posthouse.folders.FolderRole;
 import org.posthouse.folders.PublicFolders;
 import org.posthouse.http.ProblemType;
@@ -32,10 +34,8 @@ import org.posthouse.operations.Topic;
 import org.posthouse.operations.client.Accounts;
 import org.posthouse.operations.client.Failures;
 import org.posthouse.operations.client.Failures.UsageException;
-import org.posthouse.services.store.FolderRequest;
-import org.posthouse.services.store.FolderRequest.Shown;
-import org.posthouse.services.store.FolderService;
 import org.posthouse.services.text.TextTable;
+import org.posthouse.sharing.FolderCalls;
 import org.posthouse.wire.LogText;
 
 /// `posthouse folder`: public folders.
@@ -105,7 +105,7 @@ public final class FolderOperations {
         public Done run(Invocation call) throws IOException {
             String name = FolderClient.name(typed);
             FolderClient client = where.open(call);
-            Shown made = client.change(client.serverFor(name), new FolderRequest.Create(name, settings.edit()))
+            Shown made = client.ask(client.serverFor(name), new FolderRequest.Create(name, settings.edit()))
                     .getFirst();
             return new Done(title(made) + " created"
                     + (made.rights().isEmpty()
@@ -125,7 +125,7 @@ public final class FolderOperations {
             }
             FolderClient client = where.open(call);
             Shown folder = client.one(name);
-            var _ = client.change(folder.server(), new FolderRequest.Change(folder.name(), settings.edit()));
+            var _ = client.ask(folder.server(), new FolderRequest.Change(folder.name(), settings.edit()));
             return new Done(title(folder) + " changed");
         }
     }
@@ -147,7 +147,7 @@ public final class FolderOperations {
             FolderClient client = where.open(call);
             Shown folder = client.one(name);
             String identifier = identifier(call.image(), folder, who);
-            List<Shown> changed = client.change(
+            List<Shown> changed = client.ask(
                     folder.server(), new FolderRequest.Grant(folder.name(), identifier, rights.letters(), recursive));
             return new Done(identifier + " is now " + FolderRole.shown(rights) + " of " + title(changed));
         }
@@ -214,7 +214,7 @@ public final class FolderOperations {
                 throw Failures.notFound("nothing was granted to " + address + " in " + title(folder));
             }
             List<Shown> changed =
-                    client.change(folder.server(), new FolderRequest.Grant(folder.name(), identifier, "", recursive));
+                    client.ask(folder.server(), new FolderRequest.Grant(folder.name(), identifier, "", recursive));
             return new Done(identifier + " is taken off the rights of " + title(changed));
         }
     }
@@ -236,7 +236,7 @@ public final class FolderOperations {
             }
             if (remove) {
                 var _ = call.submit(new RemoveAlias(address));
-                var _ = client.change(folder.server(), new FolderRequest.Address(folder.name(), address, false));
+                var _ = client.ask(folder.server(), new FolderRequest.Address(folder.name(), address, false));
                 return new Done(address + " removed");
             }
             addAddress(call, client, folder, address);
@@ -252,15 +252,15 @@ public final class FolderOperations {
                 throw Failures.of(ProblemType.ALREADY_EXISTS, address + " belongs to " + title(other));
             }
         }
-        var _ = client.change(folder.server(), new FolderRequest.Address(folder.name(), address, true));
+        var _ = client.ask(folder.server(), new FolderRequest.Address(folder.name(), address, true));
         String group = folder.storageGroup();
-        if (FolderService.leadsTo(call.image().directory(), address, group)) {
+        if (FolderCalls.leadsTo(call.image().directory(), address, group)) {
             return;
         }
         try {
             var _ = call.submit(new AddAlias(address, List.of(Alias.FOLDER + group)));
         } catch (IOException e) {
-            var _ = client.change(folder.server(), new FolderRequest.Address(folder.name(), address, false));
+            var _ = client.ask(folder.server(), new FolderRequest.Address(folder.name(), address, false));
             throw e;
         }
     }
@@ -275,7 +275,7 @@ public final class FolderOperations {
             FolderClient client = where.open(call);
             Shown folder = client.one(name);
             List<Shown> now =
-                    client.change(folder.server(), new FolderRequest.Rename(folder.name(), FolderClient.name(to)));
+                    client.ask(folder.server(), new FolderRequest.Rename(folder.name(), FolderClient.name(to)));
             return new Done(LogText.escaped(folder.name()) + " is now " + title(now));
         }
     }
@@ -305,7 +305,7 @@ public final class FolderOperations {
             for (String address : folder.addresses()) {
                 var _ = call.submit(new RemoveAlias(address));
             }
-            var _ = client.change(folder.server(), new FolderRequest.Remove(folder.name()));
+            var _ = client.ask(folder.server(), new FolderRequest.Remove(folder.name()));
             return new Done(title(folder) + " removed");
         }
     }

@@ -12,6 +12,7 @@ import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.Command;
 import org.posthouse.cluster.change.Reply;
 import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.feature.LocalNode;
 import org.posthouse.feature.secrets.Keyring;
 import org.posthouse.feature.secrets.Secrets;
 import org.posthouse.link.Link;
@@ -22,10 +23,11 @@ import org.posthouse.mailstore.StorageGroup;
 import org.posthouse.mailstore.UserMail;
 import org.posthouse.services.Repeating;
 import org.posthouse.services.flow.DkimKeys;
+import org.posthouse.sharing.MailTransfers;
 import org.posthouse.wire.TrustedClock;
 
 /// A node, as backup and restore use it.
-public record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKeys dkim) implements BackupHost {
+public record NodeBackups(LocalNode local, NodeAgent agent, Secrets secrets, DkimKeys dkim) implements BackupHost {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     /// @param folder the node's
@@ -37,6 +39,11 @@ public record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKey
                 service.tick();
             }
         });
+    }
+
+    @Override
+    public String node() {
+        return local.name();
     }
 
     @Override
@@ -80,7 +87,7 @@ public record NodeBackups(String node, NodeAgent agent, Secrets secrets, DkimKey
         DirectoryImage.User user = image().directory().users().get(address);
         // `#0` says that the name in the store is meant, not whoever has the address now.
         String name = user == null ? storedAs : user.storedAs().equals(storedAs) ? address : storedAs + "#0";
-        return TransferService.of(agent, new DirectoryImage.User(name, "", group, true, 0, storedAs));
+        return MailTransfers.forRestore(local, group, name, storedAs);
     }
 
     @Override

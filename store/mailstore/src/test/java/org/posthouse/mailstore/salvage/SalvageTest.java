@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.posthouse.calls.OwnerWait;
+import org.posthouse.jobs.Background;
 import org.posthouse.mail.Flags;
 import org.posthouse.mail.UidSet;
 import org.posthouse.mailstore.Action;
@@ -26,8 +28,8 @@ import org.posthouse.mailstore.Mailbox;
 import org.posthouse.mailstore.NewBody;
 import org.posthouse.mailstore.Queued;
 import org.posthouse.mailstore.StoreFixture;
-import org.posthouse.mailstore.TransferRequests;
 import org.posthouse.mailstore.UserMail;
+import org.posthouse.mailstore.remote.StoreAnswers;
 import org.posthouse.mailstore.views.MailboxView;
 
 /// Two stores with a common past. The one that is `present` has opened again without the later entries of `lost`.
@@ -63,8 +65,8 @@ class SalvageTest {
     private Salvage.Result salvage() throws IOException {
         Ancestry.Start fork =
                 Ancestry.of(lost.group).forkFrom(Ancestry.of(present.group)).orElseThrow();
-        UserMail.Owner owner = (request, _) -> {
-            byte[] answer = TransferRequests.answer(present.store, request);
+        UserMail.Owner owner = request -> {
+            byte[] answer = StoreAnswers.answer(present.store, request);
             if (requestsLeft.decrementAndGet() < 0) {
                 throw new IOException("the answer is lost");
             }
@@ -72,7 +74,8 @@ class SalvageTest {
         };
         Salvage.Homes homes = account -> Optional.of(account)
                 .filter(name -> !name.equals(GONE_USER))
-                .map(name -> new Salvage.Home("vs1", new UserMail(owner, name, name, Duration.ZERO)));
+                .map(name -> new Salvage.Home(
+                        "vs1", new UserMail(owner, name, name, new OwnerWait(Background.system(), Duration.ZERO))));
         return new Salvage(lost.group, fork, homes, Files.createDirectories(dir.resolve("aside"))).run();
     }
 

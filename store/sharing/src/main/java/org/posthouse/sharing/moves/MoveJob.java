@@ -1,4 +1,4 @@
-package org.posthouse.services.store;
+package org.posthouse.sharing.moves;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -9,9 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
-import org.posthouse.agent.MailCopies;
-import org.posthouse.agent.NodeAgent;
 import org.posthouse.cluster.ClusterImage;
 import org.posthouse.cluster.change.MailMoveCommand;
 import org.posthouse.cluster.change.Reply;
@@ -23,10 +20,13 @@ import org.posthouse.cluster.moves.MoveDecisions;
 import org.posthouse.cluster.moves.MoveSteps;
 import org.posthouse.cluster.moves.MoveSteps.Step;
 import org.posthouse.cluster.recovery.MailCopy;
+import org.posthouse.feature.LocalNode;
+import org.posthouse.jobs.Background;
 import org.posthouse.jobs.BackgroundJob;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MoveScope;
 import org.posthouse.mailstore.StoreException;
+import org.posthouse.mailstore.move.MailCopyCall;
 import org.posthouse.mailstore.move.MoveEnding;
 import org.posthouse.mailstore.move.MoveSource;
 import org.posthouse.mailstore.move.MoveTarget;
@@ -47,15 +47,16 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     /// Front ends report their answers every second, unless they have died.
     private static final int ANSWER_LOOKS = 50;
 
-    private final NodeAgent agent;
+    private final LocalNode node;
+    private final Background background;
     private final String server;
     private final MailStore store;
     private final MoveTarget.Transport transport;
     private final Set<Step> done = new HashSet<>();
     private final AtomicLong passed = new AtomicLong();
-    private final AtomicLong reportedAt = new AtomicLong(System.nanoTime());
+    private final AtomicLong reportedAt;
     private final AtomicLong sendAt = new AtomicLong(); // the earliest that the limit allows
-    private final long startedAt = System.nanoTime();
+    private final long startedAt;
     private volatile MailMove move;
     private volatile Progress progress;
     private volatile MoveSource source;
@@ -64,9 +65,12 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     private long claimed;
     private Duration pause = Duration.ZERO;
 
-    /// @param server the source or the target, whose store it is
-    MoveJob(NodeAgent agent, String server, MailStore store, MailMove move, MoveTarget.Transport transport) {
-        this.agent = agent;
+    /// @param server the move's source or target, to which `store` belongs
+    MoveJob(LocalNode node, String server, MailStore store, MailMove move, MoveTarget.Transport transport) {
+        this.node = node;
+        this.background = node.background();
+        this.startedAt = background.nanos();
+        this.reportedAt = new AtomicLong(startedAt);
         this.server = server;
         this.store = store;
         this.transport = transport;
@@ -80,7 +84,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         MailMove first = move;
         try {
             // An image that was behind may have shown an earlier move of the same mail.
-            while (agent.ownedStore(server).isPresent()
+            while (node.store(server).isPresent()
                     && move.from().equals(first.from())
                     && move.to().equals(first.to())) {
                 Optional<Step> step =
@@ -126,7 +130,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
             case COPY -> copy(target);
             case PREPARE -> prepare();
             case FREEZE -> {
-                frozenAt = System.nanoTime();
+                frozenAt = background.nanos();
                 source.freeze();
             }
             case FLUSH -> source.flush();
@@ -146,7 +150,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     private void copy(MoveTarget target) throws IOException {
         if (source == null) {
             await(pause); // A cut-over that keeps failing must not freeze the mail again at once.
-            boolean packed = agent.image().featureLevel() >= ClusterImage.PACKED_MOVES_LEVEL;
+            boolean packed = node.image().featureLevel() >= ClusterImage.PACKED_MOVES_LEVEL;
             source = new MoveSource(store, target, move.name(), this, packed);
             passed.set(0);
             progress = new Progress(0, source.bytes(), copyMillis(), 0, progress.problem());
@@ -156,7 +160,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     }
 
     private long copyMillis() {
-        return earlierMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt);
+        return earlierMillis + TimeUnit.NANOSECONDS.toMillis(background.nanos() - startedAt);
     }
 
     private void prepare() throws IOException {
@@ -168,7 +172,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         }
     }
 
-    /// The addresses of frozen public folders, leading to the target.
+    /// Returns aliases that lead the addresses of the frozen public folders to the target.
     private List<Alias> folderAliases(MoveEnding ending) {
         return ending.folderAddresses().stream()
                 .map(address -> new Alias(address, List.of(Alias.FOLDER + move.to())))
@@ -177,7 +181,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
 
     private void activate(MoveEnding ending) throws IOException {
         ending.activate();
-        long paused = frozenAt == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - frozenAt);
+        long paused = frozenAt == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis(background.nanos() - frozenAt);
         progress = new Progress(progress.bytes(), progress.bytesTotal(), progress.copyMillis(), paused, "");
         endAttempt();
     }
@@ -185,11 +189,11 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     /// Whether a far copy still lacks the target's mail. The job then ends and is offered again, so that it holds up
     /// no other move. The user does not wait: the deleted mail is handed over first.
     private boolean awaitsFarCopy() throws IOException {
-        List<String> nodes = MoveSteps.farCopies(agent.image(), move);
+        List<String> nodes = MoveSteps.farCopies(node.image(), move);
         if (!nodes.isEmpty() && !progress.problem().startsWith(MailMove.AWAITS_FAR_COPY)) {
             handOver(new MoveEnding(store, target()));
         }
-        List<String> lacking = nodes.stream().filter(node -> !hasTarget(node)).toList();
+        List<String> lacking = nodes.stream().filter(each -> !hasTarget(each)).toList();
         String problem = MailMove.AWAITS_FAR_COPY + String.join(", ", lacking);
         if (!lacking.isEmpty() && !problem.equals(progress.problem())) {
             progress = progress.withProblem(problem);
@@ -198,12 +202,17 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         return !lacking.isEmpty();
     }
 
-    private boolean hasTarget(String node) {
+    private boolean hasTarget(String farCopy) {
+        var question =
+                new MailCopyCall.Question(move.to(), List.of(new MailCopy.Scope(move.owner(), move.folder())), false);
         try {
-            return MailCopies.on(agent.links(), node, move.to(), new MailCopy.Scope(move.owner(), move.folder()))
+            return node.calls()
+                    .callNode(farCopy, MailCopyCall.CALL, question)
+                    .copies()
+                    .getFirst()
                     .settledBy(move.attempt());
         } catch (IOException e) {
-            LOG.debug("Cannot ask {} about the move of {}: {}", node, move.name(), e.getMessage());
+            LOG.debug("Cannot ask {} about the move of {}: {}", farCopy, move.name(), e.getMessage());
             return false;
         }
     }
@@ -252,7 +261,7 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
     private Reply submit(Step step, List<Alias> aliases) throws IOException {
         Optional<Progress> told =
                 Optional.of(progress).filter(_ -> isSource() && move.phase() != MailMove.Phase.CANCELLING);
-        return agent.submit(
+        return node.submit(
                 new MailMoveCommand.AdvanceMove(move.key(), move.attempt(), step, told, aliases), SUBMIT_WITHIN);
     }
 
@@ -294,24 +303,24 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         pause = Collections.min(List.of(pause.plus(SHORT_PAUSE).multipliedBy(2), LONGEST_PAUSE));
     }
 
-    /// The move as this node's image has it, unless that is behind.
+    /// Returns the move as this node's image has it, unless that is behind.
     private MailMove latest() {
-        return MailMoves.find(agent.image(), move.key())
+        return MailMoves.find(node.image(), move.key())
                 .filter(found -> found.attempt() >= move.attempt())
                 .orElse(move);
     }
 
     /// Returns early if an operator steps in.
     private void await(Duration time) {
-        long end = System.nanoTime() + time.toNanos();
-        while (end - System.nanoTime() > 0
+        long end = background.nanos() + time.toNanos();
+        while (end - background.nanos() > 0
                 && latest().attempt() == move.attempt()
-                && agent.ownedStore(server).isPresent()) {
+                && node.store(server).isPresent()) {
             if (latest().forced() && !move.forced()) {
                 move = latest();
                 return;
             }
-            LockSupport.parkNanos(Math.min(end - System.nanoTime(), SHORT_PAUSE.toNanos()));
+            background.sleep(Duration.ofNanos(Math.min(end - background.nanos(), SHORT_PAUSE.toNanos())));
             reportIfDue();
         }
     }
@@ -323,13 +332,13 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         }
         long limit = latest().bytesPerSecond();
         if (limit > 0) {
-            long now = System.nanoTime();
+            long now = background.nanos();
             long cost = TimeUnit.SECONDS.toNanos(bytes) / limit;
             long due = sendAt.updateAndGet(at -> (at - now > 0 && at != 0 ? at : now) + cost);
-            while (due - System.nanoTime() > 0
+            while (due - background.nanos() > 0
                     && latest().bytesPerSecond() == limit
                     && latest().attempt() == move.attempt()) {
-                await(Duration.ofNanos(Math.min(due - System.nanoTime(), SHORT_PAUSE.toNanos())));
+                await(Duration.ofNanos(Math.min(due - background.nanos(), SHORT_PAUSE.toNanos())));
                 var _ = store.enter();
             }
         }
@@ -348,8 +357,8 @@ final class MoveJob implements BackgroundJob, MoveSource.Pace {
         long last = reportedAt.get();
         if (source == null
                 || frozenAt != 0
-                || System.nanoTime() - last < REPORT_EVERY.toNanos()
-                || !reportedAt.compareAndSet(last, System.nanoTime())) {
+                || background.nanos() - last < REPORT_EVERY.toNanos()
+                || !reportedAt.compareAndSet(last, background.nanos())) {
             return;
         }
         Progress was = progress;

@@ -1,4 +1,4 @@
-package org.posthouse.sharing;
+package org.posthouse.mailstore.remote;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,17 +18,18 @@ import org.posthouse.mailstore.index.ByteReader;
 import org.posthouse.mailstore.index.ByteWriter;
 import org.posthouse.mailstore.index.MessageRow;
 import org.posthouse.mailstore.views.Changes;
+import org.posthouse.mailstore.views.MailboxView;
 
 /// The store's values as they travel between nodes. Ids travel as the owning store has them; a reader adds its `tag`.
-final class StoreCodec {
+public final class StoreCodec {
     private StoreCodec() {}
 
-    static <T> void list(ByteWriter out, Collection<T> items, BiConsumer<ByteWriter, T> writer) {
+    public static <T> void list(ByteWriter out, Collection<T> items, BiConsumer<ByteWriter, T> writer) {
         out.number(items.size());
         items.forEach(item -> writer.accept(out, item));
     }
 
-    static <T> List<T> list(ByteReader in, Function<ByteReader, T> reader) {
+    public static <T> List<T> list(ByteReader in, Function<ByteReader, T> reader) {
         int count = in.count();
         List<T> items = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -37,41 +38,41 @@ final class StoreCodec {
         return items;
     }
 
-    static <T> void optional(ByteWriter out, Optional<T> item, BiConsumer<ByteWriter, T> writer) {
+    public static <T> void optional(ByteWriter out, Optional<T> item, BiConsumer<ByteWriter, T> writer) {
         list(out, item.stream().toList(), writer);
     }
 
-    static <T> Optional<T> optional(ByteReader in, Function<ByteReader, T> reader) {
+    public static <T> Optional<T> optional(ByteReader in, Function<ByteReader, T> reader) {
         return list(in, reader).stream().findFirst();
     }
 
-    static long[] ids(ByteReader in) {
+    public static long[] ids(ByteReader in) {
         return list(in, ByteReader::number).stream().mapToLong(Long::longValue).toArray();
     }
 
-    static void texts(ByteWriter out, Map<String, String> texts) {
+    public static void texts(ByteWriter out, Map<String, String> texts) {
         list(out, texts.entrySet(), (to, entry) -> to.text(entry.getKey()).text(entry.getValue()));
     }
 
-    static void command(ByteWriter out, CommandId command) {
+    public static void command(ByteWriter out, CommandId command) {
         out.fixed64(command.session().getMostSignificantBits())
                 .fixed64(command.session().getLeastSignificantBits())
                 .number(command.number())
                 .number(command.forwarded());
     }
 
-    static CommandId command(ByteReader in) {
+    public static CommandId command(ByteReader in) {
         return new CommandId(new UUID(in.fixed64(), in.fixed64()), in.number(), in.number());
     }
 
-    static void mailbox(ByteWriter out, Mailbox mailbox) {
+    public static void mailbox(ByteWriter out, Mailbox mailbox) {
         out.number(mailbox.id()).text(mailbox.user()).text(mailbox.name()).number(mailbox.uidValidity());
         out.text(mailbox.specialUse()).flag(mailbox.hasChildren()).flag(mailbox.subscribed());
         mailbox.acl().encode(out);
         out.number(mailbox.number());
     }
 
-    static Mailbox mailbox(ByteReader in, long tag) {
+    public static Mailbox mailbox(ByteReader in, long tag) {
         return new Mailbox(
                 tag | in.number(),
                 in.text(),
@@ -84,7 +85,7 @@ final class StoreCodec {
                 in.number());
     }
 
-    static Mailbox changed(Mailbox mailbox, long id, String name, Acl acl) {
+    public static Mailbox changed(Mailbox mailbox, long id, String name, Acl acl) {
         return new Mailbox(
                 id,
                 mailbox.user(),
@@ -97,7 +98,7 @@ final class StoreCodec {
                 mailbox.number());
     }
 
-    static void status(ByteWriter out, MailboxStatus status) {
+    public static void status(ByteWriter out, MailboxStatus status) {
         out.number(status.messages())
                 .number(status.unseen())
                 .number(status.deleted())
@@ -106,7 +107,7 @@ final class StoreCodec {
         list(out.number(status.highestModSeq()), status.keywords(), ByteWriter::text);
     }
 
-    static MailboxStatus status(ByteReader in) {
+    public static MailboxStatus status(ByteReader in) {
         return new MailboxStatus(
                 in.number(),
                 in.number(),
@@ -119,7 +120,7 @@ final class StoreCodec {
                 list(in, ByteReader::text));
     }
 
-    static void row(ByteWriter out, MessageRow row) {
+    public static void row(ByteWriter out, MessageRow row) {
         out.number(row.mailboxId()).number(row.uid());
         out.number(row.modSeq()).number(row.savedModSeq()).number(row.expungedModSeq());
         ActionCodec.flags(out, row.flags());
@@ -127,7 +128,7 @@ final class StoreCodec {
         out.number(row.size()).number(row.bodyId());
     }
 
-    static MessageRow row(ByteReader in, long tag) {
+    public static MessageRow row(ByteReader in, long tag) {
         return new MessageRow(
                 tag | in.number(),
                 in.number(),
@@ -142,14 +143,21 @@ final class StoreCodec {
                 tag | in.number());
     }
 
-    static void changes(ByteWriter out, Changes changes) {
+    public static void view(ByteWriter out, MailboxView view) {
+        out.number(view.size()).number(view.highestModSeq()).number(view.uidNext());
+        for (int i = 0; i < view.size(); i++) {
+            ActionCodec.flags(out.number(view.uid(i)).number(view.modSeq(i)), view.flags(i));
+        }
+    }
+
+    public static void changes(ByteWriter out, Changes changes) {
         list(out.number(changes.highestModSeq()).number(changes.uidNext()), changes.changed(), StoreCodec::row);
         list(out, changes.expunged(), (to, gone) -> to.number(gone.modSeq())
                 .number(gone.uid())
                 .number(gone.savedModSeq()));
     }
 
-    static Changes changes(ByteReader in, long tag) {
+    public static Changes changes(ByteReader in, long tag) {
         return new Changes(
                 in.number(),
                 in.number(),
@@ -157,11 +165,11 @@ final class StoreCodec {
                 list(in, from -> new Changes.Gone(from.number(), from.number(), from.number())));
     }
 
-    static void kept(ByteWriter out, KeptBody body) {
+    public static void kept(ByteWriter out, KeptBody body) {
         out.number(body.bodyId()).number(body.length()).fixed32(body.crc32c());
     }
 
-    static KeptBody kept(ByteReader in, long tag) {
+    public static KeptBody kept(ByteReader in, long tag) {
         return new KeptBody(tag | in.number(), in.number(), in.fixed32());
     }
 }

@@ -1,4 +1,4 @@
-package org.posthouse.services.store;
+package org.posthouse.folders;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,11 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.posthouse.folders.FolderChanges;
-import org.posthouse.folders.FolderRole;
-import org.posthouse.folders.FolderSettings;
-import org.posthouse.folders.PublicFolder;
-import org.posthouse.folders.PublicFolders;
 import org.posthouse.mail.Rights;
 import org.posthouse.mailstore.MailStore;
 import org.posthouse.mailstore.MailboxStatus;
@@ -18,16 +13,26 @@ import org.posthouse.mailstore.StoreException;
 
 /// What `posthouse folder` asks of the owner of a virtual server. Each travels as JSON under its simple name.
 public sealed interface FolderRequest {
-    /// @return the folders that it is about, as they are afterwards
-    /// @throws StoreException if it is refused
+    /// Returns the folders concerned, as they are afterwards.
+    ///
+    /// @throws StoreException if the request is refused
     List<PublicFolder> carryOut(MailStore store);
 
-    /// The name that it gives to a folder; `""` for none.
+    /// Whether carrying the request out twice has the result of doing so once. A second [Create], [Rename] or [Remove]
+    /// would be refused, or would hit another folder.
+    default boolean repeatable() {
+        return switch (this) {
+            case Find _, Change _, Grant _, Address _ -> true;
+            case Create _, Rename _, Remove _ -> false;
+        };
+    }
+
+    /// Returns the name that the request gives to a folder, or `""`.
     default String newName() {
         return this instanceof Create create ? create.name : this instanceof Rename rename ? rename.to : "";
     }
 
-    /// The same for a newsgroup.
+    /// Returns the newsgroup that the request gives to a folder, or `""`.
     default String newNewsgroup() {
         Edit edit = this instanceof Create create
                 ? create.settings
@@ -55,7 +60,8 @@ public sealed interface FolderRequest {
             long held,
             SortedMap<String, String> rights) {
 
-        static Shown of(String server, String group, MailStore store, PublicFolder folder, List<String> addresses) {
+        public static Shown of(
+                String server, String group, MailStore store, PublicFolder folder, List<String> addresses) {
             FolderSettings set = folder.settings();
             MailboxStatus status = store.status(folder.id());
             SortedMap<String, String> rights = new TreeMap<>();
@@ -96,7 +102,7 @@ public sealed interface FolderRequest {
         }
     }
 
-    /// @param name of a folder, for it and those below it; `""` for all
+    /// @param name selects a folder and those below it; `""` selects all
     record Find(String name) implements FolderRequest {
         @Override
         public List<PublicFolder> carryOut(MailStore store) {
