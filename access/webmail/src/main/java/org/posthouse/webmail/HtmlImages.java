@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.WebAddress;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

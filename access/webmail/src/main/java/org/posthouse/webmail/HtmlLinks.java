@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.WebAddress;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,8 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

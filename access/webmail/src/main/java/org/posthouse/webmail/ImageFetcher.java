@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.PublicWeb;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

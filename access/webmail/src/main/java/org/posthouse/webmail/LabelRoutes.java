@@ -1,5 +1,8 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,5 +1,8 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,7 +18,6 @@ import org.posthouse.jmap.mime.MimeMessage;
 import org.posthouse.jmap.protocol.Ids;
 import org.posthouse.mail.Headers;
 import org.posthouse.webmail.ShownMessage.Part;
-import org.posthouse.webmail.calendar.Invitation;
 import org.posthouse.wire.Computing;
 import org.posthouse.wire.TrustedClock;
 

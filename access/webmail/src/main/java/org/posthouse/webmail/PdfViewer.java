@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.DownloadRoute;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.helidon.webserver.http.HttpRules;

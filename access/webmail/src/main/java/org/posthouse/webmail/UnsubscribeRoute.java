@@ -1,5 +1,9 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.MailRouter;
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.MailVisit;
+import org.posthouse.jmap.web.PublicWeb;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -6,6 +6,6 @@
 /// Promises: the owner checks the credentials of every request itself. Each request may be repeated at the next owner.
 /// Nothing of a stranger's mail runs in a browser.
 ///
-/// Read first: [org.posthouse.webmail.JmapService] (the owner's routes), [org.posthouse.webmail.WebmailPages] and
+/// Read first: [org.posthouse.jmap.web.JmapService] (the owner's routes), [org.posthouse.webmail.WebmailPages] and
 /// [org.posthouse.webmail.AccountApi] (any node's).
 package org.posthouse.webmail;

@@ -1,7 +1,8 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.FixtureCluster;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.webmail.WebClient.json;
+import static org.posthouse.jmap.web.WebClient.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.FixtureCluster;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;

@@ -1,9 +1,12 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.FixtureCluster;
+import org.posthouse.jmap.web.WebClient;
+import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.webmail.WebClient.WEB;
+import static org.posthouse.jmap.web.WebClient.WEB;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;

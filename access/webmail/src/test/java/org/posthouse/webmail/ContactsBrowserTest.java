@@ -1,5 +1,7 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.ContactsHttpTest;
+import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.posthouse.webmail.MailTab.FIXTURE;

@@ -1,5 +1,7 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.OwnWeb;
+import org.posthouse.jmap.web.WebClient;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.posthouse.webmail.MailTab.FIXTURE;

@@ -1,5 +1,7 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.MailRoutes;
+import org.posthouse.jmap.web.FixtureCluster;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.util.List;

@@ -1,8 +1,10 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.OwnWeb;
+import org.posthouse.jmap.web.WebClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.webmail.WebClient.WEB;
+import static org.posthouse.jmap.web.WebClient.WEB;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

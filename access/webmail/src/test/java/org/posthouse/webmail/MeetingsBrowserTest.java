@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.FixtureCluster;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.posthouse.webmail.MailTab.FIXTURE;
 

@@ -1,5 +1,6 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.OwnWeb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;

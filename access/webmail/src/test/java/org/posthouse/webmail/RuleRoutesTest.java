@@ -1,9 +1,11 @@
 package org.posthouse.webmail;
 
+import org.posthouse.jmap.web.WebClient;
+import org.posthouse.jmap.web.WebFixture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.posthouse.webmail.WebClient.WEB;
-import static org.posthouse.webmail.WebClient.json;
+import static org.posthouse.jmap.web.WebClient.WEB;
+import static org.posthouse.jmap.web.WebClient.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;

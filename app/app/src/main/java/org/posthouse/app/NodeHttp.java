@@ -31,17 +31,17 @@ import org.posthouse.scheduling.share.CalendarLinks;
 import org.posthouse.services.ServingNode;
 import org.posthouse.services.flow.NameServers;
 import org.posthouse.services.machine.ClusterFolder;
-import org.posthouse.services.protocol.WebType;
+import org.posthouse.jmap.web.WebType;
 import org.posthouse.webmail.AccountApi;
 import org.posthouse.webmail.CollectionRoutes;
 import org.posthouse.webmail.HtmlRoutes;
 import org.posthouse.webmail.ImageFetcher;
-import org.posthouse.webmail.JmapService;
-import org.posthouse.webmail.MailRoutes;
+import org.posthouse.jmap.web.JmapService;
+import org.posthouse.jmap.web.MailRoutes;
 import org.posthouse.webmail.RuleRoutes;
-import org.posthouse.webmail.WebPush;
+import org.posthouse.jmap.web.WebPush;
 import org.posthouse.webmail.WebmailPages;
-import org.posthouse.webmail.calendar.CalendarLinkRoute;
+import org.posthouse.dav.CalendarLinkRoute;
 import org.posthouse.wire.TrustedClock;
 
 /// Wires a node to `admin` and `webmail`: answers the requests that an [HttpRelay] brings. The server is built at

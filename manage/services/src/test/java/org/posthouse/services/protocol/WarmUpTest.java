@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.posthouse.webmail.JmapService;
+import org.posthouse.jmap.web.JmapService;
 
 class WarmUpTest {
     @TempDir

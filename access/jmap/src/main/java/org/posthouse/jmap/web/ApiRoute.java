@@ -1,0 +1,82 @@
+package org.posthouse.jmap.web;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.posthouse.frontend.JmapRelay;
+import org.posthouse.frontend.UserShares;
+import org.posthouse.http.Problem;
+import org.posthouse.jmap.protocol.JmapLimits;
+import org.posthouse.jmap.protocol.RequestException;
+import org.posthouse.mailstore.StoreException;
+import org.posthouse.wire.Computing;
+
+/// The API endpoint (RFC 8620, 3.1).
+final class ApiRoute implements MailRoutes {
+    private final UserShares places = new UserShares(JmapLimits.REQUESTS_AT_ONCE_MAX, Long.MAX_VALUE);
+    private final Set<Running> running = ConcurrentHashMap.newKeySet();
+
+    private record Running(String user, String id) {}
+
+    @Override
+    public void register(MailRouter router) {
+        router.post("/jmap/api", this::serve);
+    }
+
+    private void serve(MailVisit visit) throws IOException {
+        if (!visit.header("Content-Type").orElse("").matches("(?i)application/json\\s*(;.*)?")) {
+            throw new RequestException("notJSON", "the request's Content-Type is not application/json");
+        }
+        ObjectNode response = withBody(visit, body -> answer(visit, body));
+        visit.send(response);
+    }
+
+    /// Reads a request's body and uses it, within the user's share of this node's memory.
+    ///
+    /// @throws RequestException with the body unread, if it is too long or too many are under way
+    <T> T withBody(MailVisit visit, Function<byte[], T> use) throws IOException {
+        if (visit.length() > JmapLimits.REQUEST_BYTES_MAX) {
+            throw RequestException.limit("maxSizeRequest", "more than " + JmapLimits.REQUEST_BYTES_MAX + " bytes");
+        }
+        return inTurn(visit, () -> {
+            try (InputStream body = visit.body()) {
+                return use.apply(body.readAllBytes());
+            }
+        });
+    }
+
+    /// @throws RequestException if too many of the user's requests are under way
+    <T> T inTurn(MailVisit visit, Computing.Work<T> work) throws IOException {
+        if (!places.take(visit.user(), 1)) {
+            throw RequestException.limit(
+                    "maxConcurrentRequests", JmapLimits.REQUESTS_AT_ONCE_MAX + " requests are in progress");
+        }
+        try {
+            return work.run();
+        } finally {
+            places.give(visit.user(), 1);
+        }
+    }
+
+    /// Has the engine carry a request out.
+    ObjectNode answer(MailVisit visit, byte[] body) {
+        Running request = new Running(
+                visit.user(),
+                visit.header(JmapRelay.REQUEST_ID)
+                        .filter(id -> id.matches("[ -~]{1,200}"))
+                        .orElseThrow(
+                                () -> new Problem(400, JmapRelay.REQUEST_ID + " must have 1 to 200 ASCII characters")));
+        if (!running.add(request)) {
+            // A repeat can overtake its original when only a connection was lost. The front end tries again.
+            throw new StoreException(StoreException.Kind.UNKNOWN, "this request is still in progress");
+        }
+        try {
+            return visit.jmap().request(visit.caller(), request.id(), body);
+        } finally {
+            running.remove(request);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package org.posthouse.jmap.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.posthouse.dav.Dav;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.session.Login;
+import org.posthouse.wire.Duplex;
+import org.posthouse.wire.StreamDuplex;
+import org.posthouse.wire.TrustedClock;
+
+/// Makes the requests of somebody who reads and writes, so that their code has run before a failover needs it.
+public final class JmapRehearsal {
+    private static final int ROUNDS = 3;
+
+    /// With `'` for `"`, and for the account `@`.
+    private static final String CALLS = """
+            {'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:mail','urn:ietf:params:jmap:submission'],
+            'methodCalls':[
+            ['Mailbox/set',{'accountId':'@','create':{'m':{'name':'Folder ROUND'}}},'0'],
+            ['Email/set',{'accountId':'@','create':{'e':{'mailboxIds':{'#m':true},'keywords':{'$draft':true},
+              'to':[{'email':'a@example.org'}],'subject':'ROUND','bodyValues':{'1':{'value':'text'}},
+              'textBody':[{'partId':'1','type':'text/plain'}]}}},'1'],
+            ['Email/query',{'accountId':'@','collapseThreads':true},'all'],
+            ['Email/query',{'accountId':'@','filter':{'inMailbox':'#m'},'collapseThreads':true},'2'],
+            ['Email/get',{'accountId':'@','#ids':{'resultOf':'2','name':'Email/query','path':'/ids'},
+              'fetchTextBodyValues':true},'3'],
+            ['Thread/get',{'accountId':'@','#ids':{'resultOf':'3','name':'Email/get','path':'/list/*/threadId'}},'t'],
+            ['Mailbox/get',{'accountId':'@'},'4'],
+            ['Identity/get',{'accountId':'@'},'5'],
+            ['Email/set',{'accountId':'@','#destroy':{'resultOf':'2','name':'Email/query','path':'/ids'}},'6'],
+            ['Email/changes',{'accountId':'@','#sinceState':{'resultOf':'3','name':'Email/get','path':'/state'}},'7']
+            ]}""";
+
+    private static final String EVENT = """
+            BEGIN:VCALENDAR
+            BEGIN:VEVENT
+            UID:a
+            DTSTART;TZID=Europe/Berlin:20270104T090000
+            RRULE:FREQ=WEEKLY;COUNT=3
+            END:VEVENT
+            END:VCALENDAR""";
+    private static final String SYNC = "<sync-collection xmlns='DAV:'><prop><getetag/></prop></sync-collection>";
+
+    private final JmapService service;
+    private final JmapService.Served served;
+    private final ObjectMapper json = new ObjectMapper();
+
+    private JmapRehearsal(JmapService service, JmapService.Served served) {
+        this.service = service;
+        this.served = served;
+    }
+
+    /// @param login lets anybody into a store that is thrown away
+    /// @throws IOException if a request fails
+    public static void run(JmapService service, Login login) throws IOException {
+        Writing writing = new Writing(
+                new Sending(List::of, Optional::empty), TrustedClock.system().stamps());
+        try (Jmap jmap = JmapMethods.engine(_ -> 0, Optional::empty, writing)) {
+            Dav dav = new Dav(_ -> 0, CalendarScheduler.ofNobody());
+            new JmapRehearsal(service, new JmapService.Served(login, jmap, writing.blobs(), dav, () -> false)).run();
+        }
+    }
+
+    private void run() throws IOException {
+        JsonNode session = request("GET /jmap/session", "");
+        String user = session.path("username").asText();
+        JsonNode account = session.at("/primaryAccounts/" + Jmap.MAIL);
+        for (int round = 0; round < ROUNDS; round++) {
+            String calls = CALLS.replace("'@'", account.toString())
+                    .replace("ROUND", Integer.toString(round))
+                    .replace('\'', '"');
+            for (JsonNode answer : request("POST /jmap/api", calls).path("methodResponses")) {
+                if (answer.path(0).asText().equals("error") || answer.path(1).hasNonNull("notCreated")) {
+                    throw new IOException("a call has failed: " + answer);
+                }
+            }
+            var _ = send("PUT /dav/calendars/" + user + "/default/a.ics", EVENT);
+            var _ = send("REPORT /dav/calendars/" + user + "/default/", SYNC);
+        }
+    }
+
+    private JsonNode request(String line, String body) throws IOException {
+        return json.readTree(send(line, body));
+    }
+
+    /// By a token: a password would be remembered as right, also for the real mail.
+    private String send(String line, String body) throws IOException {
+        String request = line + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer none\r\nConnection: close\r\n"
+                + "Idempotency-Key: " + UUID.randomUUID() + "\r\nContent-Type: application/json\r\n"
+                + "Content-Length: " + body.length() + "\r\n\r\n" + body;
+        ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        Duplex script = StreamDuplex.local(new ByteArrayInputStream(request.getBytes(UTF_8)), heard, true);
+        service.serve(new JmapService.Arrival(script, served, () -> true));
+        String response = heard.toString(UTF_8);
+        if (!response.startsWith("HTTP/1.1 20")) {
+            throw new IOException("a request has failed: " + response);
+        }
+        return response.substring(response.indexOf("\r\n\r\n"));
+    }
+}

@@ -1,0 +1,129 @@
+package org.posthouse.jmap.web;
+
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Method;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.posthouse.frontend.JmapRelay;
+import org.posthouse.frontend.RecentLogins;
+import org.posthouse.frontend.WebCredentials;
+import org.posthouse.frontend.WebCredentials.Authorization;
+import org.posthouse.frontend.WebCredentials.Cookie;
+import org.posthouse.http.CredentialNames;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
+import org.posthouse.http.WebmailSignIn;
+import org.posthouse.jmap.JmapCaller;
+import org.posthouse.session.Login;
+
+/// Checks the credentials of each request on the owner, by the rules of IMAP's log-ins. A front end's word is not taken
+/// for it, so one that is broken into can act only for users who come through it.
+final class OwnerLogins {
+    /// The status that has a front end look for the user's owner again.
+    static final int NOT_HERE = 421;
+
+    static final HeaderName FETCH_SITE = HeaderNames.create(WebCredentials.FETCH_SITE);
+
+    private final WebmailSignIn sessions;
+
+    /// Or LDAP would be asked for every request. What the cluster knows of a user counts at once all the same.
+    private final RecentLogins<Checked> passwords = new RecentLogins<>(Duration.ofMinutes(1));
+
+    private record Checked(String user, long generation) {}
+
+    OwnerLogins(WebmailSignIn sessions) {
+        this.sessions = sessions;
+    }
+
+    /// @throws Problem if the request is nobody's who is served here
+    MailVisit visit(ServerRequest request, ServerResponse response, JmapService.Arrival arrival) {
+        WebCredentials credentials = WebCredentials.of(
+                        request.headers().all(HeaderNames.AUTHORIZATION, List::of),
+                        request.headers().all(HeaderNames.COOKIE, List::of))
+                .orElseThrow(() -> new Problem(401, "give a password or token, or sign in"));
+        requireOwnSite(request, credentials);
+        Login login = arrival.served().login();
+        Login.Serve user =
+                switch (credentials) {
+                    case Authorization authorization -> served(logIn(login, authorization, arrival));
+                    case Cookie(String secret) -> session(login, secret);
+                };
+        BooleanSupplier signedOut = () -> login.signedOut(user.user(), user.generation())
+                || (credentials instanceof Cookie(String secret)
+                        && sessions.find(secret).isEmpty());
+        Supplier<String> name = () -> switch (credentials) {
+            case Authorization(var given) ->
+                sessions.credentialNames().ofSecret(user.user(), given.secret().text());
+            case Cookie(String secret) -> CredentialNames.ofCookie(secret);
+        };
+        JmapCaller caller = new JmapCaller(
+                user.user(), user.store(), HttpServer.client(request), credentials instanceof Cookie, name);
+        return new MailVisit(request, response, caller, arrival, signedOut);
+    }
+
+    /// A browser adds its cookie, or a password that it remembers, to what any site has it send.
+    private static void requireOwnSite(ServerRequest request, WebCredentials credentials) {
+        if (HttpServer.sameOrigin(request) || (credentials instanceof Authorization given && given.bearer())) {
+            return;
+        }
+        boolean otherSite = request.headers()
+                .first(FETCH_SITE)
+                .map(site -> !site.equals("none"))
+                .orElseGet(() -> request.headers().contains(HeaderNames.ORIGIN));
+        boolean reads = request.prologue().method().equals(Method.GET)
+                && !request.path().path().equals(JmapRelay.SOCKET);
+        if (otherSite || (credentials instanceof Cookie && !reads)) {
+            throw new Problem(403, "the request did not come from webmail's own pages");
+        }
+    }
+
+    private Login.Outcome logIn(Login login, Authorization authorization, JmapService.Arrival arrival) {
+        InetAddress client = arrival.stream().remote().getAddress();
+        Optional<Checked> checked =
+                passwords.get(authorization, client).filter(last -> !login.signedOut(last.user, last.generation));
+        if (checked.isPresent()) {
+            return login.goOn(checked.get().user);
+        }
+        Login.Outcome outcome = login.logIn(new Login.Attempt(
+                "",
+                authorization.credentials(),
+                arrival.stream().remote(),
+                arrival.stream().secure()));
+        if (outcome instanceof Login.Serve serve && !authorization.bearer()) {
+            passwords.keep(authorization, client, new Checked(serve.user(), serve.generation()));
+        }
+        return outcome;
+    }
+
+    private Login.Serve session(Login login, String secret) {
+        WebmailSignIn.Reader reader =
+                sessions.find(secret).orElseThrow(() -> new Problem(401, "the session is over; sign in again"));
+        Login.Outcome outcome = login.goOn(reader.user().address());
+        if (outcome instanceof Login.Refused) {
+            throw notMovedIn();
+        }
+        return served(outcome);
+    }
+
+    private static Login.Serve served(Login.Outcome outcome) {
+        return switch (outcome) {
+            case Login.Serve serve -> serve;
+            case Login.Refused _ -> throw new Problem(401, "the user name, password or token is wrong");
+            case Login.Unavailable(String text) -> throw new Problem(NOT_HERE, text);
+            case Login.Proxy _ -> throw notMovedIn();
+            case Login.Denied _, Login.TooMany _, Login.HandOver _ ->
+                throw new IllegalStateException("only a session server answers " + outcome.getClass());
+        };
+    }
+
+    private static Problem notMovedIn() {
+        return new Problem(403, "this mailbox is still on the old server; use IMAP until it has been moved");
+    }
+}

@@ -1,0 +1,160 @@
+package org.posthouse.jmap.web;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.VirtualServer;
+import org.posthouse.cluster.WebResource;
+import org.posthouse.cluster.directory.Addresses;
+import org.posthouse.cluster.directory.DirectoryImage;
+import org.posthouse.jmap.Colleagues;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.JmapCaller;
+import org.posthouse.jmap.JmapCluster;
+import org.posthouse.jmap.sending.ScheduledMail;
+import org.posthouse.mail.Rights;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.Mailbox;
+import org.posthouse.mailstore.index.ByteReader;
+import org.posthouse.mailstore.index.ByteWriter;
+import org.posthouse.sharing.ClusterStores;
+import org.posthouse.sharing.HomeServer;
+
+/// The cluster as the JMAP of one virtual server sees it.
+record WebCluster(String server, ClusterStores stores, Supplier<ClusterImage> image, Colleagues colleagues)
+        implements JmapCluster {
+    private static final String TOPIC = "jmap";
+    private static final String SCHEDULED_TOPIC = "jmap-scheduled";
+
+    /// A new owner opens its store first and starts JMAP a moment later.
+    private static final Duration ONLINE_WITHIN = Duration.ofSeconds(3);
+
+    private static final Duration RETRY_AFTER = Duration.ofMillis(50);
+
+    /// Answers other virtual servers.
+    ///
+    /// @param engines by virtual server; empty while its `web` is not online here
+    static void serve(ClusterStores stores, Function<String, Optional<Jmap>> engines) {
+        stores.register(TOPIC, server -> (store, in, out) -> {
+            Optional<Jmap> jmap = engines.apply(server);
+            out.flag(jmap.isPresent());
+            if (jmap.isPresent()) {
+                out.blob(jmap.get().serve(store, in.blob()));
+            }
+        });
+        stores.register(SCHEDULED_TOPIC, server -> (store, in, out) -> {
+            Jmap jmap = engines.apply(server).orElseThrow(() -> offline(server));
+            String user = in.text();
+            String deliveryId = in.text();
+            List<String> recipients =
+                    Stream.generate(in::text).limit(in.count()).toList();
+            out.flag(ScheduledMail.hasLeft(jmap, store, user, deliveryId, recipients));
+        });
+    }
+
+    private static IOException offline(String server) {
+        return new IOException("the web resource of " + server + " is offline");
+    }
+
+    @Override
+    public boolean hasLeft(String earlier, String user, String deliveryId, List<String> recipients) {
+        ByteWriter question = new ByteWriter().text(user).text(deliveryId).number(recipients.size());
+        recipients.forEach(question::text);
+        return stores.ask(earlier, SCHEDULED_TOPIC, question).flag();
+    }
+
+    @Override
+    public MailStore view(JmapCaller caller) {
+        return new HomeServer(stores, server).view(caller.store(), caller.user());
+    }
+
+    @Override
+    public Optional<ClusterStores> others() {
+        return Optional.of(stores);
+    }
+
+    @Override
+    public Location locate(String user) {
+        Optional<String> home = serverOf(user);
+        if (home.equals(Optional.of(server))) {
+            return Location.HERE;
+        }
+        return home.filter(this::hasWeb).isPresent() ? Location.ELSEWHERE : Location.NOWHERE;
+    }
+
+    @Override
+    public boolean holderAnswers(long mailboxId) {
+        return hasWeb(stores.serverOf(mailboxId));
+    }
+
+    private boolean hasWeb(String name) {
+        VirtualServer known = image.get().virtualServers().get(name);
+        return known != null && WebResource.of(known);
+    }
+
+    private Optional<String> serverOf(String user) {
+        return Optional.ofNullable(image.get().directory().users().get(user)).map(DirectoryImage.User::virtualServer);
+    }
+
+    @Override
+    public byte[] send(String user, byte[] message) throws IOException {
+        return ask(serverOf(user).orElseThrow(() -> new IOException(user + " was removed")), message);
+    }
+
+    @Override
+    public byte[] sendToHolder(long mailboxId, byte[] message) throws IOException {
+        return ask(stores.serverOf(mailboxId), message);
+    }
+
+    private byte[] ask(String home, byte[] message) throws IOException {
+        long deadline = System.nanoTime() + ONLINE_WITHIN.toNanos();
+        do {
+            ByteReader answer = stores.ask(home, TOPIC, new ByteWriter().blob(message));
+            if (answer.flag()) {
+                return answer.blob();
+            }
+            LockSupport.parkNanos(RETRY_AFTER.toNanos());
+        } while (System.nanoTime() - deadline < 0);
+        throw offline(home);
+    }
+
+    /// Also by an alias that leads to one user.
+    @Override
+    public Optional<String> user(String address) {
+        DirectoryImage directory = image.get().directory();
+        return Addresses.canonical(address)
+                .map(directory::currentAddress)
+                .map(name -> Optional.ofNullable(directory.aliases().get(name))
+                        .map(DirectoryImage.Alias::targets)
+                        .filter(targets -> targets.size() == 1)
+                        .map(List::getFirst)
+                        .orElse(name))
+                .map(name -> directory.users().get(name))
+                .filter(DirectoryImage.User::enabled)
+                .map(DirectoryImage.User::address);
+    }
+
+    @Override
+    public Rights rights(String user, Mailbox mailbox) {
+        if (mailbox.user().equals(Mailbox.SHARED) && administers(user, mailbox)) {
+            return Rights.ALL;
+        }
+        return stores.seenBy(user, server, mailbox).acl().of(user, mailbox.user());
+    }
+
+    private boolean administers(String user, Mailbox mailbox) {
+        return stores.administered(user)
+                .contains(ClusterStores.isRemote(mailbox.id()) ? stores.serverOf(mailbox.id()) : server);
+    }
+
+    @Override
+    public boolean administersShared(String user) {
+        return !stores.administered(user).isEmpty();
+    }
+}

@@ -1,0 +1,392 @@
+package org.posthouse.jmap.web;
+
+import org.posthouse.webmail.AccountApi;
+import org.posthouse.webmail.CollectionRoutes;
+import org.posthouse.webmail.MailCookie;
+import org.posthouse.webmail.RuleRoutes;
+import org.posthouse.webmail.WebmailPages;
+import org.posthouse.webmail.FixtureImages;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.posthouse.cluster.ClusterImage;
+import org.posthouse.cluster.OpenEpoch;
+import org.posthouse.cluster.Route;
+import org.posthouse.dav.Dav;
+import org.posthouse.directory.DirectoryService;
+import org.posthouse.frontend.HttpRelay;
+import org.posthouse.frontend.JmapRelay;
+import org.posthouse.frontend.Routes;
+import org.posthouse.fulltext.FullText;
+import org.posthouse.http.HttpServer;
+import org.posthouse.http.Problem;
+import org.posthouse.http.WebmailSignIn;
+import org.posthouse.jmap.Colleagues;
+import org.posthouse.jmap.Jmap;
+import org.posthouse.jmap.JmapCluster;
+import org.posthouse.jmap.LocalSending;
+import org.posthouse.jmap.contacts.JmapContacts;
+import org.posthouse.jmap.index.EmailIndexes;
+import org.posthouse.jmap.sending.Sending;
+import org.posthouse.jmap.server.JmapMethods;
+import org.posthouse.jmap.server.Writing;
+import org.posthouse.jobs.Background;
+import org.posthouse.link.Authority;
+import org.posthouse.link.Link;
+import org.posthouse.link.LinkServer;
+import org.posthouse.link.LinkService;
+import org.posthouse.link.LinkServices;
+import org.posthouse.link.LinkSettings;
+import org.posthouse.link.LinkStream;
+import org.posthouse.link.Links;
+import org.posthouse.link.PeerIdentity;
+import org.posthouse.login.LoginThrottle;
+import org.posthouse.mail.Flags;
+import org.posthouse.mailstore.Action;
+import org.posthouse.mailstore.CommandId;
+import org.posthouse.mailstore.Gate;
+import org.posthouse.mailstore.MailStore;
+import org.posthouse.mailstore.NewBody;
+import org.posthouse.mailstore.StorageGroup;
+import org.posthouse.mailstore.StoreService;
+import org.posthouse.mailstore.StoreSettings;
+import org.posthouse.mailstore.index.StoreMemory;
+import org.posthouse.replication.LocalLog;
+import org.posthouse.scheduling.CalendarScheduler;
+import org.posthouse.scheduling.IncomingInvitations;
+import org.posthouse.scheduling.People;
+import org.posthouse.scheduling.ServerCalls;
+import org.posthouse.testkit.Wait;
+import org.posthouse.dav.CalendarLinkRoute;
+import org.posthouse.wire.Listener;
+import org.posthouse.wire.ServiceGate;
+
+/// Webmail without a cluster: a front end's relays on a loopback port, in plain HTTP, and behind real links two
+/// nodes that own one real store in turn. Mail that is sent is delivered to the users here.
+public final class WebFixture implements AutoCloseable {
+    /// Only its requests lose their owner, not a stream that an earlier test has left.
+    static final InetAddress DOOMED_CLIENT = InetAddress.ofLiteral("127.0.0.9");
+
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    private static final LinkSettings PATIENT = LinkSettings.DEFAULT.withLiveness(Wait.PATIENCE);
+    private static WebFixture shared;
+
+    public final FixtureCluster cluster;
+    public final StoreService store;
+    final FixturePushes pushes;
+    private final CalendarScheduler scheduler;
+    public final Sending sending;
+    private final Dav dav;
+    private final Path folder;
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private final Authority authority;
+    private final FullText texts;
+    private final Routes routes;
+    private final Listener listener;
+    private final AtomicInteger users = new AtomicInteger();
+    private final AtomicInteger epoch = new AtomicInteger();
+    private final AtomicReference<Doom> doom = new AtomicReference<>();
+    private volatile boolean offered = true;
+
+    /// The resource's property `outside-images`.
+    volatile boolean outsideImages = true;
+
+    /// As [RuleRoutes] sees it.
+    volatile int featureLevel = ClusterImage.FEATURE_LEVEL;
+
+    /// How an owner is lost.
+    public enum Loss {
+        /// Its stream ends, and then another owns the mail.
+        DIES,
+        /// Another owns the mail, and its stream stays silent.
+        FREEZES
+    }
+
+    private record Doom(Loss loss, long afterBytes) {}
+
+    /// @param port 0 for any
+    /// @param more routes on the owners
+    public WebFixture(int port, Function<FixtureCluster, List<MailRoutes>> more) throws IOException {
+        folder = Files.createTempDirectory("webmail");
+        cluster = new FixtureCluster();
+        var memory = opened(new StoreMemory());
+        var group =
+                opened(new StorageGroup(folder.resolve("store"), memory, StoreSettings.defaults(), new Gate("test")));
+        store = StoreService.openAlone(group, new LocalLog(group));
+        texts = opened(
+                new FullText(FixtureCluster.SERVER, folder.resolve("texts"), store, Background.system(), () -> false));
+        texts.begin();
+        pushes = opened(new FixturePushes(cluster, store));
+        sending = LocalSending.of(
+                store,
+                FixtureCluster.SERVER,
+                () -> cluster.image().directory(),
+                _ -> 0,
+                () -> List.of(new IncomingInvitations(scheduler().filer())));
+        scheduler = new CalendarScheduler(
+                () -> People.of(cluster.image()),
+                new OneServer(),
+                new OutgoingInvitations(_ -> sending.submitter().get()),
+                InstantSource.system());
+        dav = new Dav(user -> cluster.user(user).quotaBytes(), scheduler);
+        authority = Authority.create(folder.resolve("ca"), "test");
+        HttpServer pages = new HttpServer(List.of(
+                new AccountApi(cluster.access, (_, _, name, _) -> {
+                    throw new Problem(404, "'" + name + "' needs a cluster");
+                }),
+                new WebmailPages(),
+                new CalendarLinkRoute(scheduler.links())));
+        var nodes = Map.of("node:n0", node(0, pages, more), "node:n1", node(1, pages, more));
+        Links links = opened(new Links(identity("front-end:f1"), new LinkServices(), PATIENT));
+        links.peers(nodes);
+        Wait.until("both links", () -> links.standing().size() == 2);
+        routes = new Routes(links::link);
+        failOver();
+        var throttle = new LoginThrottle(FixtureCluster.LIMITS, System::nanoTime);
+        HttpRelay relay = HttpRelay.ofFrontEnd(links::standing, () -> false)
+                .with(new JmapRelay(links::standing, routes, throttle, folder.resolve("spool"), Wait.PATIENCE));
+        var plan = new Listener.Plan(
+                "http",
+                new InetSocketAddress(LOOPBACK, port),
+                Listener.Limits.DEFAULT,
+                Optional.empty(),
+                false,
+                ServiceGate.alwaysOpen(),
+                _ -> "");
+        listener = opened(Listener.open(plan, relay::serve));
+    }
+
+    public CalendarScheduler scheduler() {
+        return scheduler;
+    }
+
+    private final class OneServer implements ServerCalls.Transport {
+        @Override
+        public byte[] send(String server, byte[] message) {
+            return scheduler.calls().serve(new ServerCalls.Server(server, store), message);
+        }
+
+        @Override
+        public Optional<MailStore> owned(String server) {
+            return Optional.of(store);
+        }
+    }
+
+    /// The one that tests share, each with users of its own. It ends with the process.
+    public static synchronized WebFixture shared() {
+        if (shared == null) {
+            shared = forThisProcess(0);
+        }
+        return shared;
+    }
+
+    private static WebFixture forThisProcess(int port) {
+        try {
+            WebFixture fixture = new WebFixture(port, FixtureImages::routes);
+            Runtime.getRuntime().addShutdownHook(new Thread(fixture::close));
+            return fixture;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// For work on the pages: serves until it is stopped.
+    ///
+    /// @param arguments the port, then files of messages for ann's inbox
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        WebFixture fixture = forThisProcess(arguments.length == 0 ? 0 : Integer.parseInt(arguments[0]));
+        String ann = fixture.cluster.addUser("ann");
+        String bob = fixture.cluster.addUser("bob");
+        for (String file : Stream.of(arguments).skip(1).toList()) {
+            fixture.add(ann, Files.readAllBytes(Path.of(file)));
+        }
+        System.out.printf(
+                "%s for %s and %s, password '%s'; ann's cookie: %s%n",
+                fixture.uri("/mail/"), ann, bob, FixtureCluster.PASSWORD, fixture.signIn(ann));
+        Thread.currentThread().join();
+    }
+
+    private <T extends AutoCloseable> T opened(T one) {
+        open.add(one);
+        return one;
+    }
+
+    private PeerIdentity identity(String peer) throws IOException {
+        authority.issuePeer(peer, List.of("127.0.0.1"), folder.resolve(peer));
+        return PeerIdentity.load(folder.resolve(peer));
+    }
+
+    private InetSocketAddress node(int number, HttpServer pages, Function<FixtureCluster, List<MailRoutes>> more)
+            throws IOException {
+        Writing writing = new Writing(sending, InstantSource.system());
+        Jmap engine = engine(number, writing);
+        pushes.add(engine);
+        var login = cluster.login(store);
+        var served = new JmapService.Served(login, engine, writing.blobs(), dav, () -> outsideImages);
+        var servers = new JmapService.Servers() {
+            @Override
+            public boolean offered(String virtualServer) {
+                return offered;
+            }
+
+            @Override
+            public Optional<JmapService.Served> served(String virtualServer) {
+                return offered && epoch.get() % 2 == number ? Optional.of(served) : Optional.empty();
+            }
+        };
+        var rules = new RuleRoutes(cluster.access.webmail(), () -> featureLevel, InstantSource.system());
+        var collections = new CollectionRoutes(cluster::image, InstantSource.system());
+        JmapService jmap = new JmapService(servers, cluster.access.webmail(), () -> Stream.concat(
+                        Stream.of(rules, collections), more.apply(cluster).stream())
+                .toList());
+        LinkServices services = new LinkServices();
+        new DirectoryService(cluster.directory, cluster.guard).calls().forEach(offer -> offer.register(services));
+        services.register(JmapRelay.SESSION, LinkServices::everyone, jmap);
+        services.register(JmapRelay.KIND, LinkServices::everyone, new LinkService() {
+            @Override
+            public void stream(Link from, LinkStream stream) throws IOException {
+                jmap.stream(from, perhapsDoomed(stream));
+            }
+        });
+        services.register(HttpRelay.KIND, LinkServices::everyone, new LinkService() {
+            @Override
+            public void stream(Link from, LinkStream stream) throws IOException {
+                HttpRelay.accept(from, stream);
+                pages.serve(stream);
+            }
+        });
+        var any = new InetSocketAddress(LOOPBACK, 0);
+        return opened(LinkServer.start(any, identity("node:n" + number), services, PATIENT))
+                .address();
+    }
+
+    /// With colleagues, and with what sends scheduled mail while this node is the owner.
+    private Jmap engine(int node, Writing writing) {
+        Colleagues colleagues = new Colleagues(() -> cluster.image().directory(), () -> "domain");
+        JmapCluster alone = new JmapCluster() {
+            @Override
+            public Colleagues colleagues() {
+                return colleagues;
+            }
+        };
+        Jmap engine = opened(JmapMethods.engine(
+                user -> cluster.user(user).quotaBytes(),
+                () -> Optional.of(texts),
+                writing,
+                EmailIndexes.SHARED,
+                alone));
+        engine.add(JmapContacts.of(writing.blobs(), cluster::image));
+        Runnable sendDue = () -> {
+            if (epoch.get() % 2 == node && writing.scheduled().isDue()) {
+                writing.scheduled().sendDue(engine, store, FixtureCluster.SERVER);
+            }
+        };
+        var _ = opened(Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofVirtual().factory()))
+                .scheduleWithFixedDelay(sendDue, 100, 100, TimeUnit.MILLISECONDS);
+        return engine;
+    }
+
+    private LinkStream perhapsDoomed(LinkStream stream) {
+        Doom due = stream.remote().getAddress().equals(DOOMED_CLIENT) ? doom.getAndSet(null) : null;
+        return due == null
+                ? stream
+                : new DoomedStream(stream, due.afterBytes, () -> {
+                    if (due.loss == Loss.DIES) {
+                        stream.close();
+                        failOver();
+                    } else {
+                        failOver();
+                        Wait.until("the front end gives up the frozen owner", stream::gone);
+                    }
+                });
+    }
+
+    /// The other node becomes the owner.
+    public synchronized void failOver() {
+        pushes.startOn((epoch.get() + 1) % 2);
+        int next = epoch.incrementAndGet();
+        routes.take(new Route(FixtureCluster.SERVER, new OpenEpoch(1, next), "n" + next % 2));
+    }
+
+    /// How many owners there have been.
+    public int owners() {
+        return epoch.get();
+    }
+
+    /// The owner will be lost at the next request from [#DOOMED_CLIENT], when it has sent so many bytes.
+    void doom(Loss loss, long afterBytes) {
+        doom.set(new Doom(loss, afterBytes));
+    }
+
+    /// Whether the virtual server has the resource `web`.
+    void offer(boolean web) {
+        offered = web;
+    }
+
+    /// Browsers take `localhost` for a secure site, which the cookie needs.
+    public URI uri(String target) {
+        return URI.create("http://localhost:" + listener.address().getPort() + target);
+    }
+
+    /// The address of a new user.
+    public String user() {
+        return cluster.addUser("user" + users.incrementAndGet());
+    }
+
+    /// Opens a session, and returns its cookie as a browser sends it.
+    public String signIn(String user) throws IOException {
+        var browser = new WebmailSignIn.Browser(LOOPBACK, "", false);
+        return MailCookie.NAME + "="
+                + cluster.access
+                        .webmail()
+                        .withPassword(user, FixtureCluster.PASSWORD, browser)
+                        .secret();
+    }
+
+    /// Puts a message into a user's inbox.
+    public void add(String user, String message) {
+        add(user, message.getBytes(UTF_8));
+    }
+
+    /// The same.
+    public void add(String user, byte[] message) {
+        var stamp = new Action.Stamp(System.currentTimeMillis() / 1000, 0);
+        var one = new Action.NewMessage(new NewBody.Inline(message), Flags.NONE, stamp);
+        var _ = store.execute(CommandId.NONE, new Action.Append(user, "INBOX", List.of(one)), Wait.PATIENCE);
+    }
+
+    @Override
+    public void close() {
+        try {
+            for (AutoCloseable each : open.reversed()) {
+                each.close();
+            }
+            try (Stream<Path> files = Files.walk(folder)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException("the fixture in " + folder + " cannot be ended", e);
+        }
+    }
+}
